@@ -86,9 +86,6 @@ impl Subscriber for Lines {
 /// The length of the queue. Further lines are dropped and counted.
 const LINES: usize = 256;
 
-/// The stack of the thread that writes the lines.
-const STACK_BYTES: usize = 32 * 1024;
-
 enum Entry {
     Line(String),
     Flush(SyncSender<()>),
@@ -105,7 +102,7 @@ impl Queue {
         let (entries, waiting) = sync_channel(LINES);
         let dropped = Arc::new(AtomicU64::new(0));
         let lost = Arc::clone(&dropped);
-        let thread = thread::Builder::new().name("log".into()).stack_size(STACK_BYTES);
+        let thread = thread::Builder::new().name("log".into());
         let _ = thread.spawn(move || write_all(&waiting, &lost));
         Queue { entries, dropped }
     }

@@ -3,7 +3,6 @@
 use std::future::Future;
 
 use crate::failure::{Failure, FailureKind};
-use crate::worker::STACK_BYTES;
 
 /// The number of DNS lookups at the same time.
 const LOOKUPS: usize = 4;
@@ -18,7 +17,6 @@ pub fn block_on<T, E: From<Failure>>(future: impl Future<Output = Result<T, E>>)
         .enable_all()
         // Only DNS lookups (`getaddrinfo`) use these threads. The limit keeps lookups that hang from accumulating.
         .max_blocking_threads(LOOKUPS)
-        .thread_stack_size(STACK_BYTES)
         .build()
         .map_err(|error| Failure::new(FailureKind::Refused, "start", "the event loop").because(error))?;
     let outcome = runtime.block_on(future);

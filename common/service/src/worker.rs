@@ -16,8 +16,9 @@ use tokio::time::Instant;
 use crate::clock::Timestamp;
 use crate::lock;
 
-/// The stack of a thread. Only the used part of it takes memory.
-pub const STACK_BYTES: usize = 256 * 1024;
+/// The size that Rust gives the stack of a thread.
+#[deprecated(since = "0.2.0", note = "leave the size of a stack to Rust")]
+pub const STACK_BYTES: usize = 2 * 1024 * 1024;
 
 /// A worker whose rounds return a `T`.
 #[derive(Debug)]
@@ -74,10 +75,7 @@ impl<T: Send + Sync + 'static> Worker<T> {
         let (wake, asked) = sync_channel(1);
         let (finish, finished) = watch::channel(None);
         let shared = Arc::clone(&state);
-        thread::Builder::new()
-            .name(name.to_owned())
-            .stack_size(STACK_BYTES)
-            .spawn(move || run(&asked, &shared, &finish, &mut work))?;
+        thread::Builder::new().name(name.to_owned()).spawn(move || run(&asked, &shared, &finish, &mut work))?;
         Ok(Worker { state, wake, finished })
     }
 

@@ -9,7 +9,6 @@ use gjallarhorn_service::log;
 use crate::catalog;
 use crate::registry;
 
-#[cfg(feature = "backup")]
 pub(crate) mod job;
 
 /// The configuration file that is read when none is named.
@@ -159,7 +158,6 @@ pub(crate) enum Verb {
     /// the configuration file, a restart. Prints the scrape job for Prometheus. Can be run again at any time.
     Setup(SetupFlags),
     /// Run a backup job and record how it ended, for a backup that leaves no trace of its own
-    #[cfg(feature = "backup")]
     Run(job::Job),
     /// Print the completion script of a shell
     Completions {

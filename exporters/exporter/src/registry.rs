@@ -47,11 +47,8 @@ roles! {
     zfs = gjallarhorn_role_zfs::exporter;
     node = gjallarhorn_role_node::exporter;
     pi = gjallarhorn_role_pi::exporter;
-    #[cfg(feature = "quorum")]
     quorum = gjallarhorn_role_quorum::exporter;
-    #[cfg(feature = "backup")]
     backup = gjallarhorn_role_backup::exporter;
-    #[cfg(feature = "house")]
     house = gjallarhorn_role_house::exporter;
 }
 

@@ -7,7 +7,6 @@ pub(crate) mod explain;
 mod families;
 mod manual;
 mod once;
-#[cfg(feature = "backup")]
 mod run;
 mod running;
 mod safe_to_stop;
@@ -46,7 +45,6 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         Verb::Families { format } => families::run(&options, format),
         Verb::Explain { role } => explain::run(&options, paths, role.as_deref()),
         Verb::SafeToStop { node, wait } => safe_to_stop::run(&options, paths, &node, wait),
-        #[cfg(feature = "backup")]
         Verb::Run(job) => run::run(&options, &job),
         Verb::Setup(flags) => setup::run(&options, paths, &flags),
         Verb::Completions { shell } => manual::completions(shell),

@@ -13,10 +13,6 @@ mod request;
 mod server;
 mod site;
 mod timeouts;
-#[cfg(feature = "tls")]
-mod web_config;
-#[cfg(not(feature = "tls"))]
-#[path = "without_web_config.rs"]
 mod web_config;
 
 pub use hyper::body::Bytes;

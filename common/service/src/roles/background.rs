@@ -16,7 +16,6 @@ use crate::failure::{Failure, FailureKind};
 use crate::health::SourceHandle;
 use crate::results::Results;
 use crate::role::{Nudge, Poll};
-use crate::worker::STACK_BYTES;
 
 /// A running poll. When it is dropped, its thread ends after the current round. A thread that is stuck in the kernel ends when
 /// that call returns.
@@ -44,7 +43,7 @@ impl Background {
             nudge: poll.nudge.clone(),
         };
         let _ = results.row(poll.source, &poll.item);
-        let thread = thread::Builder::new().name(poll.source.to_owned()).stack_size(STACK_BYTES);
+        let thread = thread::Builder::new().name(poll.source.to_owned());
         let outcomes = Outcomes { results: results.clone(), source: poll.source, item: poll.item.clone(), settle };
         thread
             .spawn(move || run(poll, &outcomes, &ended))

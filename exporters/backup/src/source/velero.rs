@@ -95,14 +95,6 @@ mod tests {
         assert!(requests.iter().all(|request| request.contains("/namespaces/velero/")), "{requests:?}");
     }
 
-    /// The stack of a poll's thread.
-    #[test]
-    fn a_reading_fits_on_a_small_stack() {
-        let stack = gjallarhorn_service::worker::STACK_BYTES;
-        let read = || read(&ApiServer::with(&LISTS)).unwrap();
-        std::thread::Builder::new().stack_size(stack).spawn(read).unwrap().join().unwrap();
-    }
-
     #[test]
     fn a_cluster_without_velero_is_no_empty_one() {
         let failure = read(&ApiServer::with(&LISTS[..2])).unwrap_err();

@@ -13,7 +13,6 @@ use crate::registry;
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
 
-#[cfg(feature = "backup")]
 const BACKUPS: &str = "\nNo backups are watched. To look for some: sudo gjallarhorn-exporter discover backup\n";
 
 pub(super) fn run(options: &Options, paths: &Paths, role: Option<&str>) -> anyhow::Result<ExitCode> {
@@ -31,7 +30,6 @@ pub(super) fn run(options: &Options, paths: &Paths, role: Option<&str>) -> anyho
     for candidate in selection::candidates(&options, &settings, paths, &seen) {
         let _ = writeln!(text, "{}", line(&candidate));
     }
-    #[cfg(feature = "backup")]
     if options.roles.is_empty() && settings.backup.targets.is_empty() {
         text.push_str(BACKUPS);
     }

@@ -6,7 +6,6 @@ use std::thread;
 use std::time::Duration;
 
 use gjallarhorn_host::root::{Root, absent_is};
-use gjallarhorn_service::worker::STACK_BYTES;
 use gjallarhorn_service::{Failure, FailureKind};
 
 use super::dns;
@@ -77,7 +76,7 @@ pub fn all<T: Sync>(targets: &[T], probe: impl Fn(&T) -> Probe + Sync) -> Result
     let failure = |kind| Failure::new(kind, "start", "the thread of a probe");
     let probe = &probe;
     thread::scope(|scope| {
-        let start = |target| thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, move || probe(target));
+        let start = |target| thread::Builder::new().spawn_scoped(scope, move || probe(target));
         let running: Vec<_> = targets.iter().map(start).collect();
         let join = |thread: io::Result<thread::ScopedJoinHandle<'_, Probe>>| match thread {
             Ok(thread) => thread.join().map_err(|_| failure(FailureKind::Lost)),

@@ -11,7 +11,7 @@ use std::thread;
 
 use gjallarhorn_host::root::Root;
 use gjallarhorn_service::role::Nudge;
-use gjallarhorn_service::{Failure, FailureKind, worker};
+use gjallarhorn_service::{Failure, FailureKind};
 use nix::errno::Errno;
 use nix::fcntl::OFlag;
 use nix::poll::{PollFd, PollFlags, PollTimeout, poll};
@@ -39,7 +39,7 @@ impl SwapMonitor {
         let system = |error: std::io::Error| Failure::new(FailureKind::Refused, "wait for", "swap").because(error);
         let (ended, open) = pipe2(OFlag::O_CLOEXEC).map_err(|errno| system(errno.into()))?;
         let nudge = nudge.clone();
-        let thread = thread::Builder::new().name("swap_notice".into()).stack_size(worker::STACK_BYTES);
+        let thread = thread::Builder::new().name("swap_notice".into());
         thread.spawn(move || wait(&file, &ended, &nudge)).map_err(system)?;
         Ok(Some(SwapMonitor { _open: open }))
     }

@@ -3,7 +3,6 @@
 mod deadlines;
 mod limits;
 mod pages;
-#[cfg(feature = "tls")]
 mod web_config;
 
 use std::net::{Ipv4Addr, SocketAddr};

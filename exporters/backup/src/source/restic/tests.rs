@@ -5,7 +5,6 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::sync::{Arc, Mutex};
 
 use gjallarhorn_service::config::parse;
-use gjallarhorn_service::worker::STACK_BYTES;
 use jiff::SignedDuration;
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 use serde_json::{Value, json};
@@ -133,10 +132,7 @@ fn three_thousand_snapshots_are_read_once() {
         memory.snapshot(&time.to_string(), ["odin", "pi"][usize::try_from(number % 2).unwrap()], &["/home"]);
     }
     let mut source = source(&memory, &folder, "");
-    // On a stack as small as that of the exporter's threads.
-    let first = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(move || (source.read(at(NOW)), source));
-    let (reading, mut source) = first.unwrap().join().unwrap();
-    let reading = reading.unwrap();
+    let reading = source.read(at(NOW)).unwrap();
     assert_eq!(["odin:/home", "pi:/home"].map(|item| reading.items[item].backups.len()), [1500; 2]);
     let requests = memory.requests();
     let count = |prefix: &str| requests.iter().filter(|request| request.starts_with(prefix)).count();

@@ -5,11 +5,8 @@
 //!   configuration file.
 //! - [`service`]: restarts the service, and says what it reads.
 
-#[cfg(feature = "backup")]
 mod backups;
-#[cfg(feature = "backup")]
 mod edit;
-#[cfg(all(feature = "backup", feature = "house"))]
 mod house;
 mod rights;
 mod service;
@@ -27,7 +24,6 @@ use nix::unistd::geteuid;
 
 use super::{discover, print};
 use crate::assembly;
-#[cfg(feature = "backup")]
 use crate::cli::DEFAULT_FILE;
 use crate::cli::{Options, SetupFlags};
 use crate::paths::Paths;
@@ -110,18 +106,10 @@ fn changes(
     for candidate in candidates.iter().filter(|candidate| candidate.runs()) {
         print(&format!("  {}\n", discover::line(candidate)))?;
     }
-    let mut changes = Vec::new();
-    #[cfg(feature = "backup")]
-    changes.extend(backups::add(settings, paths, &config_path(options), !flags.yes && !flags.dry_run)?);
-    #[cfg(all(feature = "backup", feature = "house"))]
-    {
-        let file = config_path(options);
-        let text = changes.first().map_or_else(|| current(&file), |change: &Change| Ok(change.text.clone()))?;
-        let may_ask = !flags.yes && !flags.dry_run;
-        changes.extend(house::add(settings, paths, &file, &text.unwrap_or_default(), may_ask)?);
-    }
-    #[cfg(not(feature = "backup"))]
-    let _ = (options, flags);
+    let (file, may_ask) = (config_path(options), !flags.yes && !flags.dry_run);
+    let mut changes = Vec::from_iter(backups::add(settings, paths, &file, may_ask)?);
+    let text = changes.first().map_or_else(|| current(&file), |change| Ok(change.text.clone()))?;
+    changes.extend(house::add(settings, paths, &file, &text.unwrap_or_default(), may_ask)?);
     let settings = match changes.last().and_then(|change: &Change| change.text.as_ref()) {
         Some(text) => &parse("the new configuration", text)?,
         None => settings,
@@ -134,10 +122,7 @@ fn changes(
 /// What has to change to remove everything that `setup` made.
 fn undo(options: &Options, paths: &Paths) -> anyhow::Result<Vec<Change>> {
     let mut changes = Vec::new();
-    #[cfg(feature = "backup")]
     changes.extend(backups::remove(&config_path(options))?);
-    #[cfg(not(feature = "backup"))]
-    let _ = options;
     changes.extend(drop_in(&paths.root, None)?);
     changes.iter().try_for_each(|change| print(&format!("{}\n", change.about)))?;
     Ok(changes)
@@ -154,7 +139,6 @@ fn drop_in(root: &Path, text: Option<String>) -> anyhow::Result<Option<Change>> 
 }
 
 /// The configuration file that the service reads.
-#[cfg(feature = "backup")]
 fn config_path(options: &Options) -> PathBuf {
     options.config_file().unwrap_or_else(|| PathBuf::from(DEFAULT_FILE))
 }

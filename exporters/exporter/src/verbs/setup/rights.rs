@@ -53,15 +53,9 @@ pub(super) fn text(rights: &BTreeSet<Right>) -> Option<String> {
 }
 
 /// The backups in folders of this host, each with the name of its target.
-#[cfg(feature = "backup")]
 fn folders(settings: &Settings) -> Vec<(String, String)> {
     let targets = settings.backup.targets.iter().map(|(name, target)| (name.clone(), target.source.location()));
     targets.filter(|(_, location)| location.starts_with('/') && !location.contains('\n')).collect()
-}
-
-#[cfg(not(feature = "backup"))]
-fn folders(_settings: &Settings) -> Vec<(String, String)> {
-    Vec::new()
 }
 
 /// The groups that may enter the folders on the way to `path` and read it, where not everybody may.
@@ -138,7 +132,6 @@ mod tests {
         assert_eq!(settings(&files[1..2], ""), [""; 0]);
     }
 
-    #[cfg(feature = "backup")]
     #[test]
     fn a_backup_in_a_home_needs_the_home() {
         let config = "backup: {targets: {photos: {restic: {repository: /root/restic}}}}";

@@ -122,19 +122,6 @@ fn a_node_answers_three_requests_and_the_connection_is_kept() {
 }
 
 #[test]
-fn a_round_fits_on_the_stack_of_a_poll() {
-    let certificate = ClusterCertificate::new("host1");
-    let nodes = [FakePeer::node(&certificate, &members()), FakePeer::node(&certificate, &members())];
-    let names = nodes.each_ref().map(FakePeer::host_port);
-    let ask = move || {
-        let reports = TestClient::new(&certificate, long_timeouts()).probe_later(&[&names[0], &names[1]]);
-        assert!(reports.iter().all(|report| report.outcome.is_ok()));
-    };
-    let stack = gjallarhorn_service::worker::STACK_BYTES;
-    std::thread::Builder::new().stack_size(stack).spawn(ask).unwrap().join().unwrap();
-}
-
-#[test]
 fn tls_1_2_and_1_3_are_supported() {
     for version in [&TLS12, &TLS13] {
         let certificate = ClusterCertificate::new("host1");
