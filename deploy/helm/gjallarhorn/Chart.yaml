@@ -2,8 +2,8 @@ apiVersion: v2
 name: gjallarhorn
 description: Alerts for ZFS pools, Raspberry Pis, MicroK8s and backups, sent to Discord, mail and ntfy
 type: application
-version: 0.1.0
-appVersion: 0.1.0
+version: 0.2.0
+appVersion: 0.2.0
 kubeVersion: ">=1.31.0-0"
 home: https://github.com/gjallarhorn/gjallarhorn
 sources: [https://github.com/gjallarhorn/gjallarhorn]

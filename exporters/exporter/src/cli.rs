@@ -39,7 +39,7 @@ run: that of the job.";
 
 /// Prometheus exporter for ZFS pools, Raspberry Pis, hosts, backups and the quorum of MicroK8s.
 #[derive(Debug, Parser)]
-#[command(name = "gjallarhorn-exporter", version, after_help = EXAMPLES)]
+#[command(name = "gjallarhorn-exporter", version = env!("GJALLARHORN_VERSION"), after_help = EXAMPLES)]
 pub(crate) struct Cli {
     #[command(subcommand)]
     pub(crate) verb: Option<Verb>,

@@ -31,7 +31,7 @@ Exit codes: 0 done, 1 something failed, 2 wrong flags or a bad configuration fil
 
 /// Receives alerts from Alertmanager and sends them to Discord, by mail and to ntfy, without losing one.
 #[derive(Debug, Parser)]
-#[command(name = "gjallarhorn-router", version, after_help = EXAMPLES, max_term_width = 100)]
+#[command(name = "gjallarhorn-router", version = env!("GJALLARHORN_VERSION"), after_help = EXAMPLES, max_term_width = 100)]
 pub struct Cli {
     /// What to do.
     #[command(subcommand)]
