@@ -121,3 +121,4 @@ heartbeat:
 #   ledger: 90d
 #   webhooks: 14d
 #   size: 512MiB
+# old_metric_labels: false

@@ -1,6 +1,7 @@
 //! The engine: one value that changes only through [`Engine::apply`].
 
 use crate::apply;
+use crate::apply::format_1::Format1Event;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
@@ -85,6 +86,11 @@ impl Engine {
     /// Applies an event. The same events in the same order always give the same state.
     pub fn apply(&mut self, at: Timestamp, event: &Event) -> Vec<Decision> {
         apply::apply(&mut self.state, &self.policy, at, event)
+    }
+
+    /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because the router that wrote it had none.
+    pub fn apply_format_1(&mut self, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
+        self.state.apply_format_1(&self.policy, at, event)
     }
 
     /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that its sender tries again, and apply
@@ -190,7 +196,7 @@ impl Engine {
     /// is [`Engine::in_flight`].
     ///
     /// # Errors
-    /// If the bytes are not a checkpoint of this version.
+    /// If the bytes are not a checkpoint of this or an earlier release.
     pub fn restore(policy: Policy, checkpoint: &[u8]) -> Result<Self, RestoreError> {
         let mut state = State::from_bytes(checkpoint)?;
         state.rebuild_index(&policy);

@@ -99,6 +99,7 @@ mod text;
 mod time;
 pub mod webhook;
 
+pub use apply::format_1::Format1Event;
 pub use decision::{Decision, DecisionKind};
 pub use engine::{Engine, ReportedGroup, SenderStatus, TargetStatus};
 pub use event::{Event, Outcome, Suppression};

@@ -1,4 +1,4 @@
-//! Converts events to journal rows and back, and replays them.
+//! Converts events to journal rows and back.
 //!
 //! The event of a webhook is the stored body, which is parsed again at the replay. Every other event is JSON. The rows of the
 //! ledger are derived from the events, so they can be written later, and again after a crash.
@@ -9,13 +9,13 @@ use gjallarhorn_engine::{
     Timestamp, parse,
 };
 
-use tracing::{error, warn};
-
 use crate::journal::entry::{AlertRow, AttemptRow, DecisionRow, InboxRow, OutcomeRow};
 use crate::journal::load::StoredEvent;
 use crate::journal::{Entry, StoredState};
 
 const RECEIVED: &str = "received";
+/// The kind of the event that a router writes when it starts.
+pub(crate) const CONFIGURED: &str = "configured";
 
 /// The rows that must be on the disk before the event is applied.
 #[must_use]
@@ -34,10 +34,14 @@ pub fn rows(seq: u64, at: Timestamp, event: &Event, raw: Option<&Bytes>) -> Vec<
 /// Applies event number `seq` to the engine and returns the ledger's rows about it. The same events give the same rows, so
 /// a replay after a crash overwrites them with themselves.
 pub fn apply(engine: &mut Engine, seq: u64, at: Timestamp, event: &Event) -> Vec<Entry> {
-    let decisions = engine.apply(at, event);
+    ledger_rows(seq, at, event, &engine.apply(at, event))
+}
+
+/// The ledger's rows about an event and the decisions that followed from it.
+pub(crate) fn ledger_rows(seq: u64, at: Timestamp, event: &Event, decisions: &[Decision]) -> Vec<Entry> {
     let mut rows: Vec<_> = event_row(seq, at, event).into_iter().collect();
-    rows.extend(alert_rows(seq, at, event, &decisions));
-    rows.extend((0..).zip(&decisions).map(|(n, decision)| Entry::Decision(decision_row(seq, n, at, decision))));
+    rows.extend(alert_rows(seq, at, event, decisions));
+    rows.extend((0..).zip(decisions).map(|(n, decision)| Entry::Decision(decision_row(seq, n, at, decision))));
     rows
 }
 
@@ -93,37 +97,10 @@ fn decision_row(seq: u64, n: u32, at: Timestamp, decision: &Decision) -> Decisio
 
 /// The engine as it was, and the ledger rows that the last process did not write any more.
 #[must_use]
+#[deprecated(since = "0.2.0", note = "use `replay::Replay::of`, which also says whether everything was readable")]
 pub fn replay(policy: Policy, stored: &StoredState) -> (Engine, Vec<Entry>) {
-    let restored = stored.checkpoint.as_ref().map(|(_, bytes)| Engine::restore(policy.clone(), bytes));
-    let mut engine = match restored {
-        Some(Ok(engine)) => engine,
-        Some(Err(failure)) => {
-            error!(reason = %chain(&failure), "cannot read the checkpoint, only the events after it are known");
-            Engine::new(policy)
-        }
-        None => Engine::new(policy),
-    };
-    let mut rows = Vec::new();
-    for row in &stored.events {
-        match read(row, &Limits::default()) {
-            Some(event) => {
-                let ledger = apply(&mut engine, row.seq, Timestamp(row.at_ms), &event);
-                rows.extend(ledger.into_iter().filter(|_| row.seq > stored.ledger));
-            }
-            None => warn!(seq = row.seq, kind = %row.kind, "cannot read an event of the journal"),
-        }
-    }
-    (engine, rows)
-}
-
-fn chain(error: &dyn std::error::Error) -> String {
-    let mut words = error.to_string();
-    let mut source = error.source();
-    while let Some(cause) = source {
-        words = format!("{words}: {cause}");
-        source = cause.source();
-    }
-    words
+    let replay = crate::replay::Replay::of(policy, stored);
+    (replay.engine, replay.rows)
 }
 
 /// Reads an event back. `None` if the row cannot be understood any more.
@@ -144,7 +121,7 @@ fn kind(event: &Event) -> &'static str {
         Event::Started { .. } => "started",
         Event::Answered { .. } => "answered",
         Event::Interrupted { .. } => "interrupted",
-        Event::Configured { .. } => "configured",
+        Event::Configured { .. } => CONFIGURED,
         Event::TableFull => "table-full",
         Event::ClockSet { .. } => "clock-set",
         Event::Resumed { .. } => "resumed",

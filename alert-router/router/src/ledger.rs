@@ -114,10 +114,11 @@ fn story(connection: &Connection, title: &str, receipts: Vec<Receipt>, oldest: i
     Ok(text)
 }
 
+/// A journal of format 1 has `Told` for `Delivered`, and `CardLost` for `MessageDeleted`.
 fn decisions(connection: &Connection, group: &str, from: i64) -> rusqlite::Result<Vec<Line>> {
     let sql = format!(
         "SELECT seq, at_ms, what, target, reason FROM decision
-         WHERE grp = ?1 AND seq >= ?2 AND what NOT IN ('Started', 'Delivered') ORDER BY seq LIMIT {LINES}"
+         WHERE grp = ?1 AND seq >= ?2 AND what NOT IN ('Started', 'Delivered', 'Told') ORDER BY seq LIMIT {LINES}"
     );
     let line = |row: &Row<'_>| {
         let (what, target, reason): (String, String, String) = (row.get(2)?, row.get(3)?, row.get(4)?);
@@ -193,8 +194,8 @@ pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
         (SELECT * FROM attempt ORDER BY seq DESC LIMIT 10000) WHERE outcome IS NOT 'delivered' LIMIT 20";
     let decisions =
         "SELECT seq, at_ms, what, target, reason FROM (SELECT * FROM decision ORDER BY seq DESC LIMIT 10000)
-        WHERE what IN ('DeadLetter', 'TargetStopped', 'Dropped', 'Unrouted', 'Unreadable', 'SenderSilent', 'MessageDeleted')
-        LIMIT 20";
+        WHERE what IN ('DeadLetter', 'TargetStopped', 'Dropped', 'Unrouted', 'Unreadable', 'SenderSilent', 'MessageDeleted',
+        'CardLost') LIMIT 20";
     let mut lines: Vec<Line> = connection.prepare(attempts)?.query_map([], attempt)?.collect::<Result<_, _>>()?;
     let decision = |row: &Row<'_>| {
         let (what, target, reason): (String, String, String) = (row.get(2)?, row.get(3)?, row.get(4)?);

@@ -16,6 +16,7 @@ pub mod journal_rows;
 pub mod ledger;
 pub mod metrics;
 pub mod pages;
+pub mod replay;
 pub mod secrets;
 pub mod serve;
 pub mod shared;

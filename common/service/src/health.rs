@@ -25,6 +25,7 @@ pub struct Health {
 #[derive(Debug, Default)]
 struct Table {
     version: String,
+    old_labels: bool,
     roles: BTreeMap<&'static str, RoleRow>,
     sources: BTreeMap<Key, Row>,
     unknown_layouts: BTreeMap<(&'static str, &'static str), usize>,
@@ -57,7 +58,8 @@ struct Row {
     blocked_since: Option<Timestamp>,
     /// The error of the last attempt; empty if it succeeded.
     error: String,
-    errors: u64,
+    /// Failed attempts, by [`FailureKind`].
+    errors: [u64; FailureKind::ALL.len()],
 }
 
 /// The health of one source or one of its items, for `explain`.
@@ -107,6 +109,11 @@ impl Health {
         sources.entry(key.clone()).or_insert_with(new).interval = interval;
         drop(table);
         SourceHandle { health: self.clone(), key }
+    }
+
+    /// Selects the labels of the first release: [`families::old_labels`], and a series for every state of a source.
+    pub fn set_old_labels(&self, old_labels: bool) {
+        self.lock().old_labels = old_labels;
     }
 
     /// Removes an item that no longer exists.
@@ -193,7 +200,9 @@ impl Table {
             out.push(&families::SERIES_DROPPED, [role], row.dropped);
         }
         for (key, row) in &self.sources {
-            row.samples([key.role, key.source, &key.item], self.blocked_since(key, row), now, &mut out);
+            let (at, blocked_since) = ([key.role, key.source, &key.item], self.blocked_since(key, row));
+            row.samples(at, blocked_since, now, &mut out);
+            row.state_and_errors(at, row.state(blocked_since), self.old_labels, &mut out);
         }
         for ((role, source), count) in &self.unknown_layouts {
             out.push(&families::UNKNOWN_LAYOUT, [role, source], *count);
@@ -218,18 +227,29 @@ impl Row {
     }
 
     fn samples(&self, at: [&str; 3], blocked_since: Option<Timestamp>, now: Timestamp, out: &mut SnapshotBuilder) {
-        let [role, source, item] = at;
-        if let Some(state) = self.state(blocked_since) {
-            out.push(&families::SOURCE_UP, at, state == "ok");
-            out.push(&families::SOURCE_STATE, [role, source, item, state], 1_u64);
-        }
+        out.push_some(&families::SOURCE_UP, at, self.state(blocked_since).map(|state| state == "ok"));
         let last_success = self.last_success.map(Timestamp::unix_seconds);
         out.push_some(&families::SOURCE_LAST_SUCCESS, at, last_success);
         out.push_some(&families::SOURCE_INTERVAL, at, self.interval);
         out.push_some(&families::SOURCE_DURATION, at, self.took);
         let blocked = blocked_since.map_or(Duration::ZERO, |since| now.since(since));
         out.push(&families::SOURCE_BLOCKED, at, blocked);
-        out.push(&families::SOURCE_ERRORS, at, self.errors);
+    }
+
+    fn state_and_errors(&self, at: [&str; 3], state: Option<&str>, old_labels: bool, out: &mut SnapshotBuilder) {
+        let [role, source, item] = at;
+        match state {
+            Some(state) if old_labels => out.push_states(&families::SOURCE_STATE, [role, source, item, ""], state),
+            Some(state) => out.push(&families::SOURCE_STATE, [role, source, item, state], 1_u64),
+            None => {}
+        }
+        if old_labels {
+            for (reason, count) in FailureKind::WORDS.iter().zip(self.errors) {
+                out.push(&families::old_labels::SOURCE_ERRORS, [role, source, item, reason], count);
+            }
+        } else {
+            out.push(&families::SOURCE_ERRORS, at, self.errors.iter().sum::<u64>());
+        }
     }
 }
 
@@ -287,7 +307,7 @@ impl SourceHandle {
             row.took = Some(took);
             row.blocked_since = blocked_since;
             row.error = error;
-            row.errors += 1;
+            row.errors[kind as usize] += 1;
         });
     }
 
@@ -296,7 +316,7 @@ impl SourceHandle {
     pub fn blocked_since(&self, since: Timestamp) {
         self.write(|row| {
             if row.blocked_since != Some(since) {
-                row.errors += 1;
+                row.errors[FailureKind::Blocked as usize] += 1;
             }
             row.blocked_since = Some(since);
         });

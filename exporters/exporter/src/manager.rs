@@ -67,8 +67,12 @@ impl RoleManager {
         let built: Result<Vec<_>, Failure> =
             affected.map(|kind| (kind.build)(&settings, &self.paths, &self.health)).collect();
         let built = built?;
-        let restarted: Vec<&str> = built.iter().map(|role| role.name()).collect();
+        let mut restarted: Vec<&str> = built.iter().map(|role| role.name()).collect();
         built.into_iter().try_for_each(|role| self.put(role))?;
+        if settings.old_metric_labels != self.settings.old_metric_labels {
+            self.health.set_old_labels(settings.old_metric_labels);
+            restarted.push("metrics about sources");
+        }
         self.settings = settings;
         Ok(outcome(&restarted, &self.discover()))
     }

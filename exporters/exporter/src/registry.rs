@@ -18,16 +18,19 @@ use crate::paths::Paths;
 
 /// Makes the section of the configuration file and the row in [`ROLES`] for each role.
 macro_rules! roles {
-    ($($(#[$when:meta])? $name:ident = $($part:ident)::+;)+) => {
+    ($($name:ident = $($part:ident)::+;)+) => {
         /// The configuration file: one section for each role.
         #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct Settings {
-            $($(#[$when])? pub(crate) $name: $($part)::+::Config,)+
+            $(pub(crate) $name: $($part)::+::Config,)+
+            /// Whether metrics whose labels have changed are served with those of the first release instead.
+            #[serde(rename = "old-metric-labels")]
+            pub(crate) old_metric_labels: bool,
         }
 
         /// Every role, in the order of the page.
-        pub const ROLES: &[Kind] = &[$($(#[$when])? Kind {
+        pub const ROLES: &[Kind] = &[$(Kind {
             name: stringify!($name),
             about: $($part)::+::ABOUT,
             is_configured: $($part)::+::IS_CONFIGURED,

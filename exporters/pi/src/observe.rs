@@ -37,7 +37,9 @@ pub struct Live<'a> {
 pub fn live(live: &Live<'_>) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     if live.counters.samples > 0 {
-        out.push_states(&f::FIRMWARE_DEVICE, [""], live.device.map_or("none", Device::name));
+        let device = live.device.map_or("none", Device::name);
+        out.push_states(&f::FIRMWARE_DEVICE, [""], device);
+        out.push_states(&f::FIRMWARE_DOOR, [""], device);
         push_counters(live.counters, &mut out);
     }
     if let Some(sample) = live.sample {

@@ -26,7 +26,7 @@ use gjallarhorn_service::{Failure, Timestamp};
 use crate::config::Config;
 use crate::observe;
 use crate::source::microk8s::Microk8s;
-use crate::source::peer_exporters;
+use crate::source::peer_exporters::{self, ExporterReport, OLDEST_VERSION, VERSION};
 use on_demand::OnDemandPolls;
 use readings::{ApprovedStops, Assessment, Readings, max_age};
 use saved_state::{SavedState, StateStore};
@@ -109,7 +109,12 @@ impl Shared {
         match request.path() {
             peer_exporters::PATH => {
                 let fresh = request.query_decoded(peer_exporters::FRESH).is_some();
-                Some(Box::pin(async move { shared.report(now, fresh).await }))
+                let version = match request.query(peer_exporters::ACCEPTS).and_then(|text| text.parse::<u32>().ok()) {
+                    Some(newest) => newest.clamp(OLDEST_VERSION, VERSION),
+                    None if fresh => VERSION,
+                    None => lock(&self.readings).report_version_for(request.peer.ip()),
+                };
+                Some(Box::pin(async move { shared.report(now, fresh, version).await }))
             }
             http::SAFE_TO_STOP => {
                 let node = request.query_decoded("node").filter(|node| !node.is_empty());
@@ -169,7 +174,7 @@ impl Shared {
 
     /// The report of this node to another exporter. With `fresh` the members are probed first. The leader always reads
     /// its disk first, since the others compare their logs with it.
-    async fn report(&self, requested: Timestamp, fresh: bool) -> Answer {
+    async fn report(&self, requested: Timestamp, fresh: bool, version: u32) -> Answer {
         if fresh {
             let timeout = PROBE_DEADLINES * self.config.deadline.get();
             self.on_demand.wait_spaced(&[DQLITE_POLL], requested, timeout).await;
@@ -178,7 +183,7 @@ impl Shared {
             self.on_demand.wait(&[RAFT_POLL], requested, DISK_TIMEOUT).await;
         }
         let report = lock(&self.readings).report(requested, fresh, &self.config);
-        http::json(200, &report)
+        http::json(200, &ExporterReport { version, ..report })
     }
 
     /// Whether a node may be stopped, from readings that are no older than the request.
@@ -192,6 +197,7 @@ impl Shared {
         let assessment = lock(&self.readings).assess(requested, &self.config);
         let response = http::safe_to_stop(&node, &assessment, requested, max_age(self.config.interval.get()));
         let response = if all_fresh { response } else { response.not_fresh() };
+        let response = response.with_hosts_to_upgrade(&lock(&self.readings).hosts_to_upgrade());
         if let Some(address) = &response.approved {
             // There is no wait between the assessment and this, so of two requests at the same time the second sees the
             // first.

@@ -7,6 +7,7 @@
 mod acknowledge;
 mod changes;
 mod clock;
+pub(crate) mod format_1;
 mod gone;
 mod inhibit;
 mod maintenance;

@@ -6,7 +6,7 @@ use super::webhook::ReceivedWebhook;
 use crate::decision::DecisionKind;
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
-use crate::state::{OWN_SOURCE, State};
+use crate::state::{OWN_SOURCE, SenderState, State};
 use crate::text::duration;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Status, Webhook};
@@ -112,7 +112,8 @@ impl State {
     fn receive_own_alert(&mut self, context: &mut Context<'_>, own_alert: &OwnAlert<'_>, status: Status) {
         let mut alert = own_alert.alert(status, context.at);
         let id = GroupId(hash([OWN_SOURCE, "", &own_alert.about]));
-        match self.groups.get(&id).and_then(|group| group.firing().next()) {
+        let group = self.groups.get(&id).or_else(|| self.groups.get(self.aliases.get(&id)?));
+        match group.and_then(|group| group.firing().next()) {
             Some(firing) => alert.starts_at = firing.key.starts_at,
             None if status == Status::Resolved => return,
             None => {}
@@ -131,17 +132,23 @@ impl State {
     /// Reports the senders that have been silent for too long.
     pub(super) fn report_silent_senders(&mut self, context: &mut Context<'_>) {
         let (mut silent, started_at) = (Vec::new(), self.started_at);
-        for (name, sender) in self.senders.iter_mut().filter(|(_, sender)| !sender.silent) {
+        for (name, sender) in self.senders.iter().filter(|(_, sender)| !sender.silent) {
             if let Some(since) = sender.silent_since(name, context.at, context.policy, started_at) {
-                sender.silent = true;
                 silent.push((name.clone(), since));
             }
         }
         for (name, since) in silent {
-            let reason = format!("the last webhook of {name} arrived {} ago", duration(context.at.since(since)));
-            context.log.record(DecisionKind::SenderSilent, reason);
-            self.receive_own_alert(context, &sender_silent(&name, since, context.at), Status::Firing);
+            self.report_silent_sender(context, &name, since);
         }
+    }
+
+    /// Reports a sender whose last webhook arrived at `since`.
+    pub(super) fn report_silent_sender(&mut self, context: &mut Context<'_>, name: &str, since: Timestamp) {
+        let new = || SenderState { last_webhook_at: since, ..SenderState::default() };
+        self.senders.entry(name.to_owned()).or_insert_with(new).silent = true;
+        let reason = format!("the last webhook of {name} arrived {} ago", duration(context.at.since(since)));
+        context.log.record(DecisionKind::SenderSilent, reason);
+        self.receive_own_alert(context, &sender_silent(name, since, context.at), Status::Firing);
     }
 
     /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is expected, arrive again.

@@ -3,6 +3,7 @@
 //! [`group`] contains the alerts of a group, [`target`] the state of a target and of its deliveries. `apply` changes the state,
 //! `plan` decides what to send next, `render` makes the messages.
 
+pub(crate) mod format_1;
 pub(crate) mod group;
 pub(crate) mod history;
 mod index;
@@ -151,8 +152,8 @@ impl State {
     }
 }
 
-/// The version of a checkpoint. Increase it if this engine cannot read older checkpoints: an upgrade then forgets all open groups until
-/// their senders repeat them. A new field with a default does not need it.
+/// The version of a checkpoint. Increase it if the state changes its shape, and convert the checkpoints of all releases when they are
+/// read. A new field with a default does not need it.
 pub const CHECKPOINT_VERSION: u32 = 4;
 
 /// Why a checkpoint cannot be used.
@@ -197,8 +198,11 @@ impl State {
     /// Reads the state of a checkpoint.
     ///
     /// # Errors
-    /// When the bytes are not a checkpoint of this version.
+    /// When the bytes are not a checkpoint of this or an earlier release.
     pub(crate) fn from_bytes(bytes: &[u8]) -> Result<Self, RestoreError> {
+        if format_1::is_checkpoint(bytes) {
+            return Ok(format_1::state(bytes)?);
+        }
         let VersionOnly { version } = serde_json::from_slice(bytes)?;
         if version != CHECKPOINT_VERSION {
             return Err(RestoreError::Version { found: version, expected: CHECKPOINT_VERSION });

@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use gjallarhorn_service::config::parse;
 
-use super::Config;
+use super::{Config, deprecated};
 use crate::targets::discord::Discord;
 use crate::targets::mail::{Mail, Tls};
 use crate::targets::ntfy::Ntfy;
@@ -55,7 +55,7 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
         if before == wanted {
             continue;
         }
-        let place = find(&edited.text, name);
+        let place = find(&edited.text, name).or_else(|| find(&edited.text, deprecated::old_name(name)?));
         let changed = replace(&edited.text, place.clone(), &before, &wanted);
         copy(new, &mut reached, name);
         // The last word has the parser: unusual YAML is left to the person.

@@ -4,6 +4,7 @@
 //! converts them for the engine, [`check`] finds mistakes that their types cannot exclude, such as a route to a target that
 //! does not exist.
 
+pub(crate) mod deprecated;
 pub mod edit;
 mod inhibit_rules;
 mod sections;

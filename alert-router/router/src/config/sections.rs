@@ -1,12 +1,15 @@
 //! The keys of the configuration file and their defaults. A test compares `router.example.yaml` with them.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::path::{Path, PathBuf};
 
 use gjallarhorn_engine::QuietHours;
 use gjallarhorn_service::config::{Size, Span};
 use gjallarhorn_service::secret::SecretFile;
 use serde::Deserialize;
+use serde::de::value::{MapAccessDeserializer, StrDeserializer};
+use serde::de::{self, Deserializer, MapAccess, Visitor};
 
 use super::InhibitRule;
 use crate::targets::Section;
@@ -34,6 +37,7 @@ pub struct Config {
     /// The directory of the journal. Keep it on another disk than the pool that is monitored.
     pub state_dir: PathBuf,
     /// The webhook endpoint: authentication and size limit.
+    #[serde(alias = "intake")]
     pub endpoint: Endpoint,
     /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
     pub senders: BTreeMap<String, Sender>,
@@ -52,9 +56,12 @@ pub struct Config {
     /// When notifications are sent.
     pub timing: Timing,
     /// How long the journal keeps its rows.
+    #[serde(alias = "keep")]
     pub retention: Retention,
     /// A request to an external monitoring service while everything works.
     pub heartbeat: Option<Heartbeat>,
+    /// Whether metrics whose labels have changed are served with those of the first release instead.
+    pub old_metric_labels: bool,
 }
 
 impl Default for Config {
@@ -76,6 +83,7 @@ impl Default for Config {
             timing: Timing::default(),
             retention: Retention::default(),
             heartbeat: None,
+            old_metric_labels: false,
         }
     }
 }
@@ -124,6 +132,7 @@ impl Config {
             ("preview", self.preview != other.preview),
             ("retention", self.retention != other.retention),
             ("heartbeat", self.heartbeat != other.heartbeat),
+            ("old_metric_labels", self.old_metric_labels != other.old_metric_labels),
         ];
         changed.into_iter().find_map(|(section, changed)| changed.then_some(section))
     }
@@ -136,6 +145,7 @@ pub struct Endpoint {
     /// Files with a bearer token each; several, so that one can be rotated.
     pub bearer_token_files: Vec<SecretFile>,
     /// A user and a password.
+    #[serde(alias = "basic")]
     pub basic_auth: Option<BasicAuth>,
     /// The largest webhook that is read.
     pub max_body: Size<1024, { 64 << 20 }>,
@@ -210,6 +220,7 @@ pub struct Timing {
     /// The hours in which only critical alerts are sent. The rest follows when they end, in one message.
     pub quiet_hours: Hours,
     /// How often a firing alert is announced again.
+    #[serde(deserialize_with = "reminder_or_time")]
     pub reminder: Reminder,
     /// After what time the first message about an alert is called late.
     pub late_after: Span<10, HOUR>,
@@ -260,6 +271,33 @@ impl Default for Reminder {
     }
 }
 
+/// Also reads the deprecated form, one time for both severities. An untagged enum would lose the error messages.
+fn reminder_or_time<'de, D: Deserializer<'de>>(input: D) -> Result<Reminder, D::Error> {
+    struct Either;
+
+    impl<'de> Visitor<'de> for Either {
+        type Value = Reminder;
+
+        fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+            out.write_str("times for `critical` and `warning`")
+        }
+
+        fn visit_unit<E: de::Error>(self) -> Result<Reminder, E> {
+            Ok(Reminder::default())
+        }
+
+        fn visit_str<E: de::Error>(self, text: &str) -> Result<Reminder, E> {
+            Span::deserialize(StrDeserializer::new(text)).map(|time| Reminder { critical: time, warning: time })
+        }
+
+        fn visit_map<A: MapAccess<'de>>(self, keys: A) -> Result<Reminder, A::Error> {
+            Reminder::deserialize(MapAccessDeserializer::new(keys))
+        }
+    }
+
+    input.deserialize_any(Either)
+}
+
 /// A part of the day by the local clock, `22:00-07:00`, or `off`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
@@ -292,6 +330,7 @@ pub struct Retention {
     /// What happened to each alert.
     pub ledger: Span<DAY, { 3650 * DAY }>,
     /// The webhooks themselves.
+    #[serde(alias = "raw")]
     pub webhooks: Span<HOUR, { 365 * DAY }>,
     /// The most the journal may hold; beyond it the oldest rows are deleted early.
     pub size: Size<{ 8 << 20 }, { 64 << 30 }>,

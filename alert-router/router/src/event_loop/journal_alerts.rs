@@ -7,7 +7,7 @@ use gjallarhorn_engine::{AlertKey, DeliveryId, Engine, Event, Labels, Limits, Ti
 use serde_json::json;
 
 use super::event_sender::QueuedEvent;
-use crate::journal::Loss;
+use crate::journal::{JournalError, Loss};
 use crate::ledger::rfc3339;
 
 /// The sender's name of such a webhook.
@@ -33,6 +33,13 @@ pub(super) fn lost(now: Timestamp, lost: &Loss) -> QueuedEvent {
             action: "Look at the disk: `dmesg`, `smartctl -a`. The damaged file is kept as `journal.db.corrupt`.",
             description: "What the old journal held is not known any more: an alert may be told twice, or late.",
         },
+        Loss::Unreadable => Texts {
+            alert: "RouterJournalUnreadable",
+            summary: "alert router: a part of its journal is unreadable. Open Alertmanager, alerts may be missing here",
+            action: "Compare what fires in Alertmanager with the messages here. The router's log names the part, and a copy of the \
+                     journal is kept as `journal.db.unreadable`.",
+            description: "Messages that were waiting are lost until Alertmanager repeats their alerts; others may come twice.",
+        },
         Loss::Deleted => Texts {
             alert: "RouterJournalGone",
             summary: "alert router: its journal is gone. Open Alertmanager, alerts may be missing here",
@@ -53,6 +60,25 @@ pub(super) fn lost(now: Timestamp, lost: &Loss) -> QueuedEvent {
     alert(now, &texts)
 }
 
+/// The name and the fingerprint of the alert of [`not_opened`].
+const NOT_OPENED: &str = "RouterJournalNotOpened";
+
+/// The journal could not be opened at the start. A slow disk is no reason for an alert: a migration may take minutes.
+pub(super) fn not_opened(now: Timestamp, error: &JournalError) -> Option<QueuedEvent> {
+    let texts = Texts {
+        alert: NOT_OPENED,
+        summary: "alert router: cannot open its journal, alerts may be missing here. Read the router's log",
+        action: "The router's log has the reason. Check the free space, the owner and the permissions of its `state_dir`.",
+        description: "The journal is left as it is, and what waits in it is sent once it can be opened. New alerts are sent meanwhile.",
+    };
+    (!matches!(error, JournalError::Blocked)).then(|| alert(now, &texts))
+}
+
+/// Ends the alert of [`not_opened`].
+pub(super) fn opened(engine: &Engine) -> Option<Event> {
+    end(engine, |alert| alert.fingerprint == NOT_OPENED)
+}
+
 /// The journal was deleted while the router was running.
 pub(super) fn deleted(now: Timestamp) -> QueuedEvent {
     let texts = Texts {
@@ -67,8 +93,12 @@ pub(super) fn deleted(now: Timestamp) -> QueuedEvent {
 
 /// Ends the alerts that have fired for long enough.
 pub(super) fn ended(engine: &Engine, now: Timestamp) -> Option<Event> {
+    end(engine, |alert| now.since(alert.starts_at) >= DURATION)
+}
+
+fn end(engine: &Engine, is_over: impl Fn(&AlertKey) -> bool) -> Option<Event> {
     let fire = engine.reported_groups(SOURCE).into_iter().flat_map(|group| group.alerts);
-    let alerts: Vec<AlertKey> = fire.filter(|alert| now.since(alert.starts_at) >= DURATION).collect();
+    let alerts: Vec<AlertKey> = fire.filter(is_over).collect();
     (!alerts.is_empty()).then(|| Event::Gone { source: SOURCE.to_owned(), alerts })
 }
 
@@ -117,8 +147,12 @@ mod tests {
     #[test]
     fn what_the_router_says_is_a_webhook_with_a_line_for_the_phone() {
         let now = Timestamp::from_secs(1_790_000_000);
-        let lost = [Loss::Corrupt("journal.db.corrupt".into()), Loss::Deleted, Loss::LogDeleted];
-        let said = lost.iter().map(|lost| super::lost(now, lost)).chain([deleted(now)]);
+        let lost = [Loss::Corrupt("journal.db.corrupt".into()), Loss::Deleted, Loss::LogDeleted, Loss::Unreadable];
+        let said = lost
+            .iter()
+            .map(|lost| super::lost(now, lost))
+            .chain([deleted(now)])
+            .chain(not_opened(now, &JournalError::Full));
         for input in said {
             let Event::Received { webhook, .. } = input.event else { panic!("it can be read") };
             let summary = &webhook.alerts[0].annotations["summary"];

@@ -22,7 +22,7 @@ use tracing::{error, info};
 
 use crate::journal::retention::Keep;
 use crate::journal::writer::{DEADLINE, Note};
-use crate::journal::{Entry, JournalError, Writer};
+use crate::journal::{Entry, JournalError, Loss, Writer};
 use crate::journal_rows;
 use crate::shared::Shared;
 use timer::Timer;
@@ -84,6 +84,7 @@ impl EventLoop {
             Ok(note) => self.noted(note),
             Err(error) => {
                 self.failed(&error);
+                self.own_alerts.extend(journal_alerts::not_opened(self.shared.clock.now(), &error));
                 self.startup_buffer = Some(StartupBuffer::default());
             }
         }
@@ -198,16 +199,21 @@ impl EventLoop {
 
     /// If the journal could not be read at the start: tries again, and applies what happened since then after it.
     async fn load_late(&mut self) {
-        let Some(buffer) = &self.startup_buffer else { return };
+        let Some(buffer) = &mut self.startup_buffer else { return };
         let Ok((stored, note)) = self.writer.load(DEADLINE).await else { return };
         let policy = self.shared.engine().policy().clone();
-        let (engine, seq, rows) = buffer.append_to(policy, &stored);
+        self.own_alerts.clear();
+        if let Some(event) = journal_alerts::opened(&self.shared.engine()) {
+            buffer.add(self.shared.clock.now(), &event);
+        }
+        let (replay, seq) = buffer.append_to(policy, &stored);
+        let note = replay.noted(note);
         info!(events = stored.events.len(), "journal read and replayed after earlier errors");
-        *self.shared.engine() = engine;
+        *self.shared.engine() = replay.engine;
         self.seq = seq;
         // Only rate limits have no event number. The numbers of the other rows now belong to events of the old journal.
         let limits = self.backlog.take().into_iter().filter(|row| matches!(row, Entry::Bucket { .. }));
-        self.backlog.add(rows.into_iter().chain(limits).collect());
+        self.backlog.add(replay.rows.into_iter().chain(limits).collect());
         self.startup_buffer = None;
         self.noted(note);
     }
@@ -255,6 +261,9 @@ impl EventLoop {
     fn noted(&mut self, note: Note) {
         if let Some(lost) = note.lost {
             error!(?lost, "the journal or a part of it was lost");
+            if lost == Loss::Unreadable {
+                self.writer.keep_copy();
+            }
             self.failing = true;
             self.own_alerts.push(journal_alerts::lost(self.shared.clock.now(), &lost));
         }

@@ -9,11 +9,12 @@
 
 use std::time::Duration;
 
-use gjallarhorn_engine::{Engine, Event, Policy, Timestamp};
+use gjallarhorn_engine::{Event, Policy, Timestamp};
 use tokio::time::Instant;
 
 use crate::journal::{Entry, StoredState};
 use crate::journal_rows;
+use crate::replay::Replay;
 
 /// How long a row may wait; `explain` does not show what is younger. Each write costs an SD card about 12 KiB.
 const WAIT: Duration = Duration::from_secs(10);
@@ -93,24 +94,24 @@ impl StartupBuffer {
         }
     }
 
-    /// Replays the journal and applies the buffered events after it: the engine, the last event number, the ledger's rows.
-    pub(super) fn append_to(&self, policy: Policy, stored: &StoredState) -> (Engine, u64, Vec<Entry>) {
-        let (mut engine, mut rows) = journal_rows::replay(policy, stored);
+    /// Replays the journal and applies the buffered events after it. The second value is the number of the last event.
+    pub(super) fn append_to(&self, policy: Policy, stored: &StoredState) -> (Replay, u64) {
+        let mut replay = Replay::of(policy, stored);
         let mut seq = stored.last_seq();
         let first = self.events.first().map_or(Timestamp(stored.newest_ms), |(at, _)| *at);
-        let interrupted = engine.in_flight().into_iter().map(|attempt| (first, Event::Interrupted { attempt }));
+        let interrupted = replay.engine.in_flight().into_iter().map(|attempt| (first, Event::Interrupted { attempt }));
         let interrupted: Vec<_> = interrupted.collect();
         for (at, event) in interrupted.iter().chain(&self.events) {
             seq += 1;
-            rows.extend(journal_rows::apply(&mut engine, seq, *at, event));
+            replay.rows.extend(journal_rows::apply(&mut replay.engine, seq, *at, event));
         }
-        (engine, seq, rows)
+        (replay, seq)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use gjallarhorn_engine::{DeliveryId, Webhook};
+    use gjallarhorn_engine::{DeliveryId, Engine, Webhook};
 
     use super::*;
 
@@ -163,7 +164,7 @@ mod tests {
         let stored = StoredState { checkpoint: Some((1, old.checkpoint())), ..StoredState::default() };
         let mut buffer = StartupBuffer::default();
         buffer.add(Timestamp(5), &received("new"));
-        let (engine, seq, _) = buffer.append_to(Policy::default(), &stored);
+        let (Replay { engine, .. }, seq) = buffer.append_to(Policy::default(), &stored);
         assert_eq!(seq, 2);
         assert_eq!(engine.senders().map(|(name, _)| name).collect::<Vec<_>>(), ["new", "old"]);
     }

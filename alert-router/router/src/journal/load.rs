@@ -122,10 +122,9 @@ impl Store {
         Ok(self.connection().query_row(newest, [], |row| row.get(0))?)
     }
 
+    /// Decisions are the last rows that every release writes about an event.
     fn newest_of_ledger(&self) -> Result<u64, JournalError> {
-        let newest =
-            "SELECT MAX(COALESCE((SELECT MAX(seq) FROM inbox), 0), COALESCE((SELECT MAX(seq) FROM attempt), 0),
-                                 COALESCE((SELECT MAX(seq) FROM decision), 0))";
+        let newest = "SELECT COALESCE(MAX(seq), 0) FROM decision";
         Ok(self.connection().query_row(newest, [], |row| number(row, 0))?)
     }
 }

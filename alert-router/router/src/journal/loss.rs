@@ -27,6 +27,8 @@ pub enum Loss {
     Deleted,
     /// Its log was deleted or emptied since the last process wrote it; what had been moved from there into the journal is left.
     LogDeleted,
+    /// The file is sound, but its checkpoint or an event cannot be understood.
+    Unreadable,
 }
 
 /// The lock on a state directory, with what is known of the files in it.

@@ -66,11 +66,17 @@ impl Store {
     /// Opens a journal that can be read and not written: a full disk, a read-only one.
     ///
     /// # Errors
-    /// There is none, it is of another version, or SQLite cannot read it without writing.
+    /// There is none, it is of a newer version, or SQLite cannot read it without writing.
     pub fn open_read_only(directory: &Path) -> Result<Self, JournalError> {
         let path = directory.join(FILE);
-        let connection = Connection::open_with_flags(&path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
+        // Without locks SQLite keeps the index of the log in memory, and needs no room for `journal.db-shm`.
+        let connection = Connection::open_with_flags_and_vfs(&path, OpenFlags::SQLITE_OPEN_READ_ONLY, "unix-none")?;
+        connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
+        connection.execute_batch("PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = MEMORY")?;
         refuse_newer(&connection, &path)?;
+        if applied(&connection)? == 1 {
+            connection.execute_batch(FEWER_PAGES_AS_VIEWS)?;
+        }
         Ok(Store { connection, path })
     }
 
@@ -106,6 +112,15 @@ impl Store {
             entry.write(&transaction)?;
         }
         Ok(transaction.commit()?)
+    }
+
+    /// Copies the journal to `journal.db.unreadable`. An older copy is replaced once the new one is complete.
+    pub(super) fn keep_copy(&self) -> Result<(), JournalError> {
+        let [part, copy] = ["db.unreadable.part", "db.unreadable"].map(|ending| self.path.with_extension(ending));
+        let _ = fs::remove_file(&part);
+        let copied = self.connection.execute("VACUUM INTO ?", [part.to_string_lossy()]);
+        copied.inspect_err(|_| drop(fs::remove_file(&part)))?;
+        fs::rename(part, copy).map_err(|_| JournalError::ReadOnly)
     }
 
     pub(super) fn transaction(&mut self) -> Result<Transaction<'_>, JournalError> {
@@ -200,6 +215,12 @@ ALTER TABLE inbox DROP COLUMN raw;
 DROP INDEX attempt_number;
 DROP TABLE told;
 ALTER TABLE bucket ADD COLUMN wait_ms INTEGER NOT NULL DEFAULT 0;
+";
+
+/// What [`FEWER_PAGES`] would make of a journal that cannot be written.
+const FEWER_PAGES_AS_VIEWS: &str = "
+CREATE TEMP VIEW webhook AS SELECT seq, at_ms, delivery, source, raw AS body FROM main.inbox;
+CREATE TEMP VIEW bucket AS SELECT *, 0 AS wait_ms FROM main.bucket;
 ";
 
 /// The program that wrote the newest checkpoint. Every later version keeps this table, so that an older program can name it.

@@ -40,6 +40,7 @@ enum Job {
     Recall(Reply<(StoredState, Note)>),
     Commit(Arc<Vec<Entry>>, Reply<Note>),
     Tidy(i64, Keep, Reply<Note>),
+    KeepCopy,
     Close(Reply<()>),
 }
 
@@ -58,8 +59,14 @@ impl Writer {
     /// The system's, if no thread can be made.
     pub fn start(directory: &Path) -> std::io::Result<Self> {
         let (jobs, queue) = mpsc::channel();
-        let mut file =
-            File { directory: directory.to_owned(), store: None, corrupt: false, loss_detector: None, lost: None };
+        let mut file = File {
+            directory: directory.to_owned(),
+            store: None,
+            corrupt: false,
+            needs_copy: false,
+            loss_detector: None,
+            lost: None,
+        };
         let busy = Arc::new(AtomicBool::new(false));
         let working = busy.clone();
         std::thread::Builder::new().name("journal".into()).spawn(move || {
@@ -84,6 +91,11 @@ impl Writer {
     /// Any [`JournalError`]. After [`JournalError::Blocked`] the rows may still reach the disk, later.
     pub async fn commit(&mut self, entries: Arc<Vec<Entry>>) -> Committed {
         self.ask(DEADLINE, |reply| Job::Commit(entries, reply)).await
+    }
+
+    /// Has the journal copied before it is changed again. Requests fail for as long as the copy does.
+    pub fn keep_copy(&mut self) {
+        let _ = self.jobs.send(Job::KeepCopy);
     }
 
     /// Takes a step of retention.
@@ -121,6 +133,8 @@ struct File {
     store: Option<Store>,
     /// The last error was damage that the check at opening does not find.
     corrupt: bool,
+    /// Nothing may be changed until a copy of the file was made.
+    needs_copy: bool,
     /// The lock on the state directory; two routers with one journal would send everything twice.
     loss_detector: Option<LossDetector>,
     /// A loss that was noticed when the file was opened, and not reported yet.
@@ -147,6 +161,7 @@ impl File {
                 });
                 answer(reply, busy, done.map(|(bytes, note)| Note { bytes: Some(bytes), ..note }));
             }
+            Job::KeepCopy => self.needs_copy = true,
             Job::Close(reply) => {
                 let done = self.close();
                 answer(reply, busy, done);
@@ -171,7 +186,12 @@ impl File {
             None => self.open()?,
         };
         self.corrupt = false;
-        let done = work(&mut store).inspect_err(|failure| self.corrupt = matches!(failure, JournalError::Corrupt))?;
+        let copied = if self.needs_copy { store.keep_copy() } else { Ok(()) };
+        // A corrupt file is kept as a whole.
+        self.needs_copy = !matches!(copied, Ok(()) | Err(JournalError::Corrupt));
+        let done = copied
+            .and_then(|()| work(&mut store))
+            .inspect_err(|failure| self.corrupt = matches!(failure, JournalError::Corrupt))?;
         self.store = Some(store);
         self.loss_detector.iter_mut().for_each(LossDetector::written);
         Ok((done, Note { lost: self.lost.take(), bytes: None }))

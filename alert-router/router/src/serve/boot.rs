@@ -14,11 +14,12 @@ use crate::journal::load::StoredRateLimit;
 use crate::journal::retention::Keep;
 use crate::journal::writer::Note;
 use crate::journal::{Entry, JournalError, StoredState, Writer};
+use crate::ledger;
 use crate::metrics::Metrics;
 use crate::pages::actions;
 use crate::pages::signed::Key;
+use crate::replay::Replay;
 use crate::shared::Shared;
-use crate::{journal_rows, ledger};
 
 /// How long the start waits until the journal is read.
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30);
@@ -52,12 +53,14 @@ pub async fn boot(writer: &mut Writer, policy: Policy, config: &Config) -> Resul
     };
     let clock = Clock::start(stored.newest_ms);
     let seq = stored.last_seq();
-    let (engine, rows) = journal_rows::replay(policy, &stored);
+    let replay = Replay::of(policy, &stored);
+    let opened = opened.map(|note| replay.noted(note));
+    let Replay { engine, rows, .. } = replay;
     let mut first: Vec<_> = engine.in_flight().into_iter().map(|attempt| Event::Interrupted { attempt }).collect();
     info!(events = stored.events.len(), interrupted = first.len(), "journal replayed");
     log_time_zone();
     first.push(engine.configured());
-    let metrics = Metrics::new().context("make the metrics")?;
+    let metrics = Metrics::new().context("make the metrics")?.with_old_labels(config.old_metric_labels);
     config.senders.keys().for_each(|source| metrics.expect_sender(source));
     let shared = Shared::new(engine, clock, metrics);
     Ok(Booted { shared, seq, rows, first, rate_limits: stored.rate_limits, opened })

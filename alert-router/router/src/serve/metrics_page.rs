@@ -45,13 +45,16 @@ fn target(shared: &Shared, page: &mut SnapshotBuilder, name: &TargetName, status
     page.push(&families::QUEUE_DEPTH, [&name.0], status.waiting);
     page.push(&families::TARGET_UP, [&name.0], !status.stopped);
     page.push(&families::TARGET_FAILURES, [&name.0], status.consecutive_failures);
+    page.push(&families::OLD_TARGET_FAILURES, [&name.0], status.consecutive_failures);
     page.push_some(&families::LAST_DELIVERY, [&name.0], status.last_delivery_at.map(|at| at.secs()));
 }
 
 fn senders(shared: &Shared, page: &mut SnapshotBuilder) {
     let now = shared.clock.now();
     for (source, status) in shared.engine().senders() {
-        page.push(&families::LAST_WEBHOOK_AGE, [source], now.since(status.last_webhook_at).as_secs_f64());
+        let age = now.since(status.last_webhook_at).as_secs_f64();
+        page.push(&families::LAST_WEBHOOK_AGE, [source], age);
+        page.push(&families::SENDER_AGE, [source], age);
     }
 }
 

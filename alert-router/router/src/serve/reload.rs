@@ -11,10 +11,10 @@ use gjallarhorn_engine::Event;
 use gjallarhorn_service::config::{config_file, load};
 use gjallarhorn_service::secret::environment;
 use tokio::task::JoinSet;
-use tracing::info;
+use tracing::{info, warn};
 
 use super::{boot, metrics_page};
-use crate::config::{Config, check};
+use crate::config::{Config, check, deprecated};
 use crate::event_loop::EventSender;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
@@ -52,6 +52,12 @@ impl Source {
         config_file(self.path.as_deref(), Path::new(DEFAULT_FILE))
     }
 
+    /// One sentence for each deprecated key in the file.
+    #[must_use]
+    pub fn warnings(&self) -> Vec<String> {
+        self.file().and_then(|path| load(&path).ok()).map(|file| deprecated::warnings(&file)).unwrap_or_default()
+    }
+
     /// Reads and checks the configuration.
     ///
     /// # Errors
@@ -87,6 +93,7 @@ pub fn reloader(
 ) -> impl FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send + 'static {
     move || {
         let config = source.read()?;
+        source.warnings().iter().for_each(|warning| warn!("{warning}"));
         if let Some(section) = running.needs_restart(&config) {
             return Err(format!("`{section}` has changed, and that needs a restart; nothing was changed").into());
         }

@@ -25,6 +25,7 @@ pub fn run(options: &Options) -> ExitCode {
             return WRONG.into();
         }
     };
+    source.warnings().iter().for_each(|warning| tracing::warn!("{warning}"));
     match prepare(options, config, source).and_then(|prepared| runtime::block_on(serve::run(prepared))) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {

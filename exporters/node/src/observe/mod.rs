@@ -37,7 +37,9 @@ pub fn host(seen: &HostState<'_>, ignored: &[Check]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     checks(seen, |check| check != Check::SwapOff && !ignored.contains(&check), &mut out);
     for cause in seen.causes.iter().flat_map(|causes| &causes.found) {
-        out.push(&f::SWAP_AT_BOOT, [cause.by.word(), cause.activates.device().unwrap_or_default(), &cause.file], 1_u64);
+        let labels = [cause.by.word(), cause.activates.device().unwrap_or_default(), &cause.file];
+        out.push(&f::SWAP_AT_BOOT, labels, 1_u64);
+        out.push(&f::SWAP_RESTORER, labels, 1_u64);
     }
     out.push_some(&f::BOOT_TIMESTAMP, [], seen.boot_time);
     info(seen, &mut out);

@@ -8,6 +8,7 @@ mod disk_full;
 mod log_sync;
 mod max_rtt;
 mod model_input;
+mod versions;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;

@@ -24,6 +24,10 @@ pub const PATH: &str = "/v1/quorum";
 pub const FRESH: &str = "anew";
 /// The version of the report's format.
 pub const VERSION: u32 = 2;
+/// The oldest version that is read and served. Its reports lack the fields that have a default, so they never confirm a write.
+pub const OLDEST_VERSION: u32 = 1;
+/// The query parameter with the newest version that the client reads.
+pub const ACCEPTS: &str = "version";
 /// Enough for a hundred peers with long names.
 const BODY_LIMIT: usize = 64 * 1024;
 /// At most this many exporters are asked.
@@ -32,7 +36,7 @@ const MAX_EXPORTERS: usize = 100;
 /// What one exporter reports to the others. It has ages instead of times, because clocks differ.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExporterReport {
-    /// [`VERSION`].
+    /// From [`OLDEST_VERSION`] to [`VERSION`].
     pub version: u32,
     /// The name of its cluster.
     pub cluster: String,
@@ -147,7 +151,8 @@ impl PeerExporters {
     /// most the timeout.
     pub fn fetch_all(&self, urls: &[String], fresh: bool) -> Vec<(String, Result<ExporterReport, Failure>)> {
         let timeout = if fresh { 4 * self.timeout } else { self.timeout };
-        let path = if fresh { format!("{PATH}?{FRESH}=1") } else { PATH.to_owned() };
+        let path =
+            if fresh { format!("{PATH}?{FRESH}=1&{ACCEPTS}={VERSION}") } else { format!("{PATH}?{ACCEPTS}={VERSION}") };
         self.runtime.block_on(async {
             let requests = urls.iter().take(MAX_EXPORTERS).cloned().map(|url| {
                 let (client, path, user) = (self.client.clone(), path.clone(), self.authorization.clone());
@@ -188,7 +193,11 @@ async fn fetch(
     }
     let report: ExporterReport =
         serde_json::from_slice(&response.body).map_err(|error| failed(FailureKind::Malformed).because(error))?;
-    if report.version == VERSION { Ok(report) } else { Err(failed(FailureKind::Unsupported)) }
+    if (OLDEST_VERSION..=VERSION).contains(&report.version) {
+        Ok(report)
+    } else {
+        Err(failed(FailureKind::Unsupported))
+    }
 }
 
 fn failure_kind(error: &Error) -> FailureKind {

@@ -39,6 +39,7 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
         Some(file) => format!("configuration: {} is good\n", file.display()),
         None => format!("configuration: defaults, there is no {DEFAULT_FILE}\n"),
     });
+    source.warnings().iter().for_each(|warning| print(&format!("warning: {warning}\n")));
     let outcome = runtime::block_on(async { look(&config, flags).await });
     match outcome {
         Ok(0) => ExitCode::SUCCESS,

@@ -32,7 +32,6 @@ fn a_failure_domain_is_one_number() {
     assert_eq!(number("rack 7").unwrap_err().to_string(), "expected a number, found `rack 7`");
 }
 
-/// Polls run on small stacks, and deeply nested YAML needs more.
 #[test]
 fn deeply_nested_yaml_is_refused() {
     for nest in ["[", "{a: ", "- ", "? ", "*a ", "&a [", "!!seq ["] {

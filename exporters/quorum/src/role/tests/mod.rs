@@ -4,6 +4,7 @@ mod failures;
 mod fake_cluster;
 mod pages;
 mod safe_to_stop;
+mod versions;
 
 use std::time::Duration;
 

@@ -1,0 +1,91 @@
+//! Restores the engine from a checkpoint and the events after it, whichever release wrote them.
+
+use gjallarhorn_engine::{Engine, Event, Format1Event, Limits, Policy, Timestamp};
+use gjallarhorn_service::failure::chain;
+use tracing::error;
+
+use crate::journal::load::StoredEvent;
+use crate::journal::writer::Note;
+use crate::journal::{Entry, Loss, StoredState};
+use crate::journal_rows::{self, CONFIGURED};
+
+/// The result of a replay.
+#[derive(Debug)]
+pub struct Replay {
+    /// The engine as it was.
+    pub engine: Engine,
+    /// The ledger rows that the last process did not write any more.
+    pub rows: Vec<Entry>,
+    /// Whether the checkpoint and every event could be read.
+    pub is_complete: bool,
+}
+
+impl Replay {
+    /// Replays everything that can be read.
+    #[must_use]
+    pub fn of(policy: Policy, stored: &StoredState) -> Replay {
+        let checkpoint = stored.checkpoint.as_ref().map(|(_, bytes)| bytes.as_slice());
+        let mut replay = Replay { engine: Engine::new(policy.clone()), rows: Vec::new(), is_complete: true };
+        match checkpoint.map(|bytes| Engine::restore(policy.clone(), bytes)) {
+            Some(Ok(engine)) => replay.engine = engine,
+            Some(Err(failure)) => {
+                error!(reason = %chain(&failure), "cannot read the checkpoint, only the events after it are known");
+                replay.is_complete = false;
+            }
+            None => {}
+        }
+        let may_be_old = checkpoint.is_none_or(Format1Event::may_follow);
+        let old = stored.events.iter().take_while(|row| may_be_old && row.kind != CONFIGURED).count();
+        let (old, current) = stored.events.split_at(old);
+        if !old.is_empty() {
+            replay.engine.set_policy(Policy { inhibit_rules: Vec::new(), ..policy.clone() });
+            replay.events(old, stored.ledger, apply_format_1);
+            replay.engine.set_policy(policy);
+        }
+        replay.events(current, stored.ledger, apply);
+        replay
+    }
+
+    /// Adds to what was noticed when the journal was opened that a part of it could not be read.
+    #[must_use]
+    pub fn noted(&self, note: Note) -> Note {
+        if self.is_complete { note } else { Note { lost: Some(Loss::Unreadable), ..note } }
+    }
+
+    fn events(
+        &mut self,
+        events: &[StoredEvent],
+        in_ledger: u64,
+        apply: fn(&mut Engine, &StoredEvent) -> Option<Vec<Entry>>,
+    ) {
+        for row in events {
+            match apply(&mut self.engine, row) {
+                Some(rows) => self.rows.extend(rows.into_iter().filter(|_| row.seq > in_ledger)),
+                None => {
+                    error!(seq = row.seq, kind = %row.kind, "cannot read an event of the journal");
+                    self.is_complete = false;
+                }
+            }
+        }
+    }
+}
+
+/// The size of a webhook was checked when it was accepted, against a limit that may be above the default.
+fn read(row: &StoredEvent) -> Option<Event> {
+    journal_rows::read(row, &Limits { bytes: usize::MAX, ..Limits::default() })
+}
+
+fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
+    Some(journal_rows::apply(engine, row.seq, Timestamp(row.at_ms), &read(row)?))
+}
+
+fn apply_format_1(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
+    let old = read(row).map(Format1Event::Current).or_else(|| Format1Event::read(&row.body))?;
+    let at = Timestamp(row.at_ms);
+    let decisions = engine.apply_format_1(at, &old);
+    let event = match old {
+        Format1Event::Current(event) => event,
+        Format1Event::Silent { .. } => Event::Clock,
+    };
+    Some(journal_rows::ledger_rows(row.seq, at, &event, &decisions))
+}
