@@ -16,6 +16,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_engine::{Event, Timestamp};
+use gjallarhorn_service::failure::chain;
 use tokio::sync::{mpsc, watch};
 use tokio::time::{Instant, sleep_until};
 use tracing::{error, info};
@@ -216,6 +217,7 @@ impl EventLoop {
         self.backlog.add(replay.rows.into_iter().chain(limits).collect());
         self.startup_buffer = None;
         self.noted(note);
+        self.shared.announce(self.seq);
     }
 
     async fn commit(&mut self, entries: Vec<Entry>) -> Stored {
@@ -274,7 +276,10 @@ impl EventLoop {
 
     fn failed(&mut self, error: &JournalError) {
         if !std::mem::replace(&mut self.failing, true) {
-            error!(%error, "cannot write the journal, alerts are delivered from memory and their senders get status 503");
+            error!(
+                error = chain(error),
+                "cannot write the journal, alerts are delivered from memory and their senders get status 503"
+            );
         }
         self.shared.set_journal(|state| state.failing = Some(error.to_string()));
     }
