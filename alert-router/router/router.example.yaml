@@ -5,7 +5,7 @@
 listen: ["127.0.0.1:19193"]
 
 # The URL at which your phone reaches the router. Messages then have links to end the reminders and to silence an alert, and the
-# button Runbook works without the internet.
+# button Runbook.
 external_url: http://pi.lan:19193
 
 # Prometheus: the page /wall then shows pools, hosts and backups, too.

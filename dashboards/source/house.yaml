@@ -21,7 +21,7 @@ rows:
               )
       - kind: table
         title: Alerts
-        about: What fires, the most severe first. Each leads to its runbook.
+        about: What fires, the most severe first. The router's page /runbooks says what to do.
         size: [24, 8]
         ask:
           - expr: >-

@@ -34,7 +34,7 @@ groups:
             and read its output.
           description: >-
             If the data is lost now, everything since the last good backup is lost with it.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupOverdue.md
+          runbook_url: /runbooks/BackupOverdue
 
       - alert: BackupNeverSucceeded
         # Seconds since the exporter first expected a backup. One whose backups are gone has BackupLost.
@@ -61,7 +61,7 @@ groups:
             `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
           description: >-
             This backup is in the exporter's configuration, and not one good copy of it was found.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupNeverSucceeded.md
+          runbook_url: /runbooks/BackupNeverSucceeded
 
       - alert: BackupEmpty
         # A tool that reads an unmounted folder calls that a success.
@@ -90,7 +90,7 @@ groups:
           description: >-
             The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete the
             last good one.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupEmpty.md
+          runbook_url: /runbooks/BackupEmpty
 
       - alert: BackupIncomplete
         # The newest backup failed, or left something out.
@@ -115,7 +115,7 @@ groups:
           description: >-
             {{ if eq $labels.result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in
             the newest backup.{{ end }} Older ones are not affected.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupIncomplete.md
+          runbook_url: /runbooks/BackupIncomplete
 
       - alert: BackupShrunk
         # Less than half of what is usual, in bytes or in files. An empty one has BackupEmpty.
@@ -138,7 +138,7 @@ groups:
             purpose, the alert ends after four more backups.
           description: >-
             Much of what was in the backups before is missing in the newest one.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupShrunk.md
+          runbook_url: /runbooks/BackupShrunk
 
       - alert: BackupLost
         # No good backup is left, where there was one.
@@ -164,7 +164,7 @@ groups:
           description: >-
             Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or
             somebody who should not have access.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupLost.md
+          runbook_url: /runbooks/BackupLost
       - alert: BackupLost
         # The newest one was deleted within the last day, and older ones are left.
         expr: >-
@@ -204,7 +204,7 @@ groups:
           description: >-
             The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due,
             it counts as overdue.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupUnreadable.md
+          runbook_url: /runbooks/BackupUnreadable
 
       # For Velero: tells before the next backup fails.
       - alert: BackupStoreUnavailable
@@ -221,4 +221,4 @@ groups:
             Read the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}, or `velero backup-location get`.
           description: >-
             Backups cannot be made or restored until the storage is available.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupStoreUnavailable.md
+          runbook_url: /runbooks/BackupStoreUnavailable

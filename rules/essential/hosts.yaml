@@ -23,7 +23,7 @@ groups:
             Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
           description: >-
             Databases and logs cannot write to a full disk ({{ $labels.device }}). MicroK8s stops pods when less than 1 GiB is free.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostDiskFull.md
+          runbook_url: /runbooks/HostDiskFull
 
       - alert: DiskFailing
         # The disk's own verdict, or a NVMe disk that has used up its spare blocks, is unreliable or read-only (bits 2 and 3). Bit 1
@@ -49,4 +49,4 @@ groups:
             {{- with (first .).Labels }} It is a {{ .model_name }} with the serial number {{ .serial_number }}.{{ end }}{{ end }}
           description: >-
             Disks that report this often stop within days or weeks. In a ZFS pool, the other disks still have the data.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskFailing.md
+          runbook_url: /runbooks/DiskFailing

@@ -24,7 +24,7 @@ groups:
           description: >-
             The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks
             writable.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskErrors.md
+          runbook_url: /runbooks/DiskErrors
 
       - alert: EccNotReported
         expr: house_ecc_reported == 0
@@ -42,7 +42,7 @@ groups:
           description: >-
             The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that were
             corrected nor those that were not.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccNotReported.md
+          runbook_url: /runbooks/EccNotReported
 
       - alert: MainsLost
         # A UPS that measures the runtime of its battery (CAL) is on battery on purpose.
@@ -66,7 +66,7 @@ groups:
             battery is empty: `systemctl poweroff`.
           description: >-
             The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MainsLost.md
+          runbook_url: /runbooks/MainsLost
 
       - alert: UpsBatteryLow
         # After a power cut the battery is low too, but is being charged.
@@ -89,7 +89,7 @@ groups:
             Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.
           description: >-
             There is no mains power, and the battery lasts only for a few minutes.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsBatteryLow.md
+          runbook_url: /runbooks/UpsBatteryLow
 
       - alert: UpsBatteryOld
         expr: >-
@@ -109,7 +109,7 @@ groups:
             `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.
           description: >-
             The UPS has tested its battery and asks for a new one.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsBatteryOld.md
+          runbook_url: /runbooks/UpsBatteryOld
 
       - alert: UpsSilent
         expr: house_ups_up == 0
@@ -126,7 +126,7 @@ groups:
             and plugging it in again helps.
           description: >-
             Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsSilent.md
+          runbook_url: /runbooks/UpsSilent
 
       - alert: GatewayDown
         # Some routers ignore pings. As long as something outside answers, the router works.
@@ -146,7 +146,7 @@ groups:
             Look at the router's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
           description: >-
             Neither the router nor anything outside of the house answers.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/GatewayDown.md
+          runbook_url: /runbooks/GatewayDown
 
       - alert: InternetDown
         expr: >-
@@ -165,7 +165,7 @@ groups:
             Look at the lights of the modem and restart it. If that does not help, ask the provider about an outage.
           description: >-
             Backups to other places, certificates and updates have to wait, and so do these messages.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/InternetDown.md
+          runbook_url: /runbooks/InternetDown
 
       - alert: DnsDown
         expr: >-
@@ -184,7 +184,7 @@ groups:
             Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.
           description: >-
             For most programs this is the same as no internet: websites do not open, and images are not pulled.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DnsDown.md
+          runbook_url: /runbooks/DnsDown
 
       - alert: WebsiteDown
         expr: >-
@@ -207,7 +207,7 @@ groups:
             See how it fails: `curl -vk https://{{ $labels.target }}`. An error 502 or 503 comes from the ingress: its pod does not run.
           description: >-
             It does not answer, or answers with an error.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/WebsiteDown.md
+          runbook_url: /runbooks/WebsiteDown
 
       - alert: WebsiteCertExpiring
         # Some certificates are valid for six days and replaced every few days. Those are only reported if that stops, or if the new one
@@ -237,4 +237,4 @@ groups:
             See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.
           description: >-
             Certificates are renewed weeks before their end. This one was not.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/WebsiteCertExpiring.md
+          runbook_url: /runbooks/WebsiteCertExpiring

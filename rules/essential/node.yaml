@@ -24,7 +24,7 @@ groups:
           description: >-
             Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does
             not refuse to run with swap.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeSwapOn.md
+          runbook_url: /runbooks/NodeSwapOn
 
       - alert: NodeHostnameMismatch
         expr: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0
@@ -46,4 +46,4 @@ groups:
             the node leaves and joins again (runbook).
           description: >-
             Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeHostnameMismatch.md
+          runbook_url: /runbooks/NodeHostnameMismatch

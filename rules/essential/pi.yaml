@@ -32,7 +32,7 @@ groups:
           description: >-
             The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets
             the board.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiUnderVoltage.md
+          runbook_url: /runbooks/PiUnderVoltage
 
       - alert: PiThrottled
         # The firmware throttles on and off every few seconds, so "within the last 90 s" is what has to last: a single blip
@@ -66,7 +66,7 @@ groups:
           description: >-
             The firmware runs the CPU slower than Linux asks for. Everything on this board is slow, and tools such as `top` still
             show full speed.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiThrottled.md
+          runbook_url: /runbooks/PiThrottled
 
       - alert: PiTooHot
         # One degree below the limit at which the firmware throttles as far as it can (85 °C unless it says otherwise). A board
@@ -97,4 +97,4 @@ groups:
             Open the case or point a fan at the board. Then see what uses the CPU: `top`.
           description: >-
             The CPU is at its temperature limit and runs as slowly as it can. At 110 °C the board switches itself off.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiTooHot.md
+          runbook_url: /runbooks/PiTooHot

@@ -15,7 +15,7 @@ groups:
             On the host of Prometheus: `df -h`. Free some space. Prometheus goes on by itself.
           description: >-
             Prometheus has no sample of the last five minutes. Nothing is monitored until it can write to its disk again.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PrometheusNotStoring.md
+          runbook_url: /runbooks/PrometheusNotStoring
 
       - alert: PrometheusNotStoring
         # It compacts its data every two hours. This fails first when the disk gets full.
@@ -32,7 +32,7 @@ groups:
             Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus -n 100`.
           description: >-
             Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert can fire.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PrometheusNotStoring.md
+          runbook_url: /runbooks/PrometheusNotStoring
 
       - alert: AlertmanagerNotSending
         # Counted when Alertmanager gives up one attempt with its retries. The heartbeat is one every minute. A receiver that restarts
@@ -52,4 +52,4 @@ groups:
             `gjallarhorn-router check`.
           description: >-
             Alertmanager has failed to deliver by {{ $labels.integration }} for 15 minutes. It keeps trying.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AlertmanagerNotSending.md
+          runbook_url: /runbooks/AlertmanagerNotSending

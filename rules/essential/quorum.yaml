@@ -37,7 +37,7 @@ groups:
             Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`.
           description: >-
             Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumLost.md
+          runbook_url: /runbooks/QuorumLost
 
       - alert: QuorumNoTolerance
         # Ten minutes: a planned reboot of one of three voters is over by then.
@@ -65,7 +65,7 @@ groups:
             `gjallarhorn-exporter safe-to-stop NODE`.
           description: >-
             Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumNoTolerance.md
+          runbook_url: /runbooks/QuorumNoTolerance
 
       - alert: HaNotEnabled
         # A single node is not meant to survive a failure, so this does not fire there.
@@ -94,7 +94,7 @@ groups:
             itself.
           description: >-
             The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+          runbook_url: /runbooks/HaNotEnabled
 
       - alert: HaStatusLies
         # `microk8s status` counts the members with the voter role and does not check whether they are up.
@@ -119,7 +119,7 @@ groups:
             Trust `gjallarhorn-exporter explain quorum`, not `microk8s status`. Start the node that is down.
           description: >-
             `microk8s status` says "high-availability: yes" as long as three members have the voter role, even if they are down.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaStatusLies.md
+          runbook_url: /runbooks/HaStatusLies
 
       - alert: VoterDown
         # As long as QuorumNoTolerance, which explains it in a cluster of three: one node that is down is one message.
@@ -145,7 +145,7 @@ groups:
             On that node: `microk8s start`, or switch it on. Do not restart any other node until it is back.
           description: >-
             A voter of the cluster's datastore is not responding. If there is a standby, it takes over within half a minute.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterDown.md
+          runbook_url: /runbooks/VoterDown
 
       - alert: VoterLagging
         # It answers on the network as if nothing were wrong; only its disk shows it. The value is the number of log entries it
@@ -178,7 +178,7 @@ groups:
             Do not stop any other node.
           description: >-
             This voter answers on the network but does not store anything. It is no help when another voter fails.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterLagging.md
+          runbook_url: /runbooks/VoterLagging
 
       - alert: StoreFrozen
         # A running Kubernetes renews its leases every ten seconds, so a log that has not grown for a minute accepts no writes,
@@ -210,4 +210,4 @@ groups:
             {{- end }}
           description: >-
             The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreFrozen.md
+          runbook_url: /runbooks/StoreFrozen

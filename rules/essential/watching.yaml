@@ -47,7 +47,7 @@ groups:
           description: >-
             {{ if $labels.instance }}Prometheus has had no answer for ten minutes. The host is down or cut off, or its exporter has
             stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ExporterDown.md
+          runbook_url: /runbooks/ExporterDown
 
       - alert: ExporterDown
         # A voter that is down has VoterDown, or an alert that explains that. The last part: no exporter is scraped at all, which no
@@ -87,7 +87,7 @@ groups:
             Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
           description: >-
             This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleMissing.md
+          runbook_url: /runbooks/RoleMissing
 
       - alert: RoleMissing
         # MicroK8s does not disappear by itself, and the other nodes still watch its cluster.
@@ -110,7 +110,7 @@ groups:
           description: >-
             The exporter monitored this on the host before and does not find it now. It was removed, or a container does not see
             the host's files.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleMissing.md
+          runbook_url: /runbooks/RoleMissing
 
       - alert: SourceBlocked
         # A kernel call that does not return. Pools that stall do this too; ZfsPoolStalled then inhibits this.
@@ -131,7 +131,7 @@ groups:
           description: >-
             A call from the exporter to ZFS does not return ({{ $labels.source }}). Most often a disk or controller neither
             answers nor reports an error.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceBlocked.md
+          runbook_url: /runbooks/SourceBlocked
 
       - alert: SourceBlocked
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
@@ -150,7 +150,7 @@ groups:
           description: >-
             A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and alerts that
             need them cannot fire.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceBlocked.md
+          runbook_url: /runbooks/SourceBlocked
 
       - alert: SourceStale
         # Three missed reads and five minutes, or no success at all since the exporter started (then the value is 0). ZFS needs
@@ -191,7 +191,7 @@ groups:
             See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.
           description: >-
             The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceStale.md
+          runbook_url: /runbooks/SourceStale
 
       - alert: SourceLost
         expr: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1
@@ -211,7 +211,7 @@ groups:
           description: >-
             The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after a kernel
             crash it would hang.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceLost.md
+          runbook_url: /runbooks/SourceLost
 
       - alert: RulesFailing
         # Needs Prometheus to scrape itself. A rule that cannot be evaluated never fires.
@@ -232,7 +232,7 @@ groups:
             Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`.
           description: >-
             Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RulesFailing.md
+          runbook_url: /runbooks/RulesFailing
 
       - alert: Watchdog
         # Always fires. The router uses it as a heartbeat and raises an alert when it stops.
@@ -245,7 +245,7 @@ groups:
           action: Nothing to do. If it stops, check Prometheus and Alertmanager.
           description: >-
             A test alert that always fires. If it no longer arrives, real alerts do not arrive either.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/Watchdog.md
+          runbook_url: /runbooks/Watchdog
 
   - name: gjallarhorn-router
     rules:
@@ -266,7 +266,7 @@ groups:
           description: >-
             Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back. This mail was sent
             by Alertmanager itself.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDown.md
+          runbook_url: /runbooks/RouterDown
 
       - alert: RouterDown
         expr: absent(up{job=~".*gjallarhorn-router.*"})
@@ -280,7 +280,7 @@ groups:
             Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-router`.
           description: >-
             Alerts may still be delivered, but Prometheus does not monitor the router that delivers them.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDown.md
+          runbook_url: /runbooks/RouterDown
 
       - alert: RouterOldestUndelivered
         expr: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > 120
@@ -297,7 +297,7 @@ groups:
             See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`.
           description: >-
             The router cannot deliver to {{ $labels.target }} at the moment. It keeps retrying and marks the message as late.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterOldestUndelivered.md
+          runbook_url: /runbooks/RouterOldestUndelivered
 
       - alert: RouterTargetDown
         # The router has stopped trying: the webhook is gone or the password is wrong.
@@ -316,7 +316,7 @@ groups:
           description: >-
             {{ $labels.target }} rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password
             is wrong. No alert gets there until this is fixed.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterTargetDown.md
+          runbook_url: /runbooks/RouterTargetDown
 
       - alert: RouterJournalDown
         expr: min by (job, instance) (gjallarhorn_router_journal_up) == 0
@@ -334,7 +334,7 @@ groups:
           description: >-
             Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the router until
             the disk works.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterJournalDown.md
+          runbook_url: /runbooks/RouterJournalDown
 
       - alert: RouterDeadLetters
         # Counted since the router started; fires for an hour after each.
@@ -354,4 +354,4 @@ groups:
             Read the messages and the reason: `gjallarhorn-router explain`.
           description: >-
             The target rejected the message for good, or could not be reached for a whole day. Nobody was notified.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDeadLetters.md
+          runbook_url: /runbooks/RouterDeadLetters

@@ -40,7 +40,7 @@ groups:
           description: >-
             Too many disks of {{ $labels.pool }} failed at once. ZFS holds all writes until they are back, and programs that
             write to the pool hang. Data already on disk is safe.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolSuspended.md
+          runbook_url: /runbooks/ZfsPoolSuspended
 
       - alert: ZfsPoolUnavailable
         # The second part is a pool that failed to open at boot: the kernel calls it "transitioning" from then on. An import in
@@ -78,7 +78,7 @@ groups:
           description: >-
             {{ $labels.pool }} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the
             disks are back.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolUnavailable.md
+          runbook_url: /runbooks/ZfsPoolUnavailable
 
       - alert: ZfsPoolStalled
         # Disks that neither answer nor fail: the pool says ONLINE and counts no error. A healthy transaction group takes
@@ -99,7 +99,7 @@ groups:
           description: >-
             The disks of {{ $labels.pool }} neither answer nor report an error, so `zpool status` still says ONLINE.
             Programs that write to the pool hang.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolStalled.md
+          runbook_url: /runbooks/ZfsPoolStalled
 
       - alert: ZfsPoolMissing
         # `== 0` means that the exporter looked and the pool was not there; a failed read gives no sample.
@@ -118,7 +118,7 @@ groups:
             See which pools can be imported: `zpool import`. Then run `zpool import {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
           description: >-
             {{ $labels.pool }} was here before the last boot, or is named in the exporter's configuration, and is not imported now.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolMissing.md
+          runbook_url: /runbooks/ZfsPoolMissing
 
       - alert: ZfsPoolRemoved
         # The kernel never drops an imported pool by itself, so somebody did it: most often on purpose. Told once, for an hour.
@@ -134,7 +134,7 @@ groups:
             If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.
           description: >-
             {{ $labels.pool }} was in use and is not any more. It is no longer watched, and not missed after a reboot.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolRemoved.md
+          runbook_url: /runbooks/ZfsPoolRemoved
 
       - alert: ZfsRedundancyExhausted
         # Per top-level vdev, not per pool: next to a single disk, a mirror that lost one side would go unnoticed. The last value
@@ -176,7 +176,7 @@ groups:
             If a resilver is running, let it finish.
           description: >-
             One vdev of {{ $labels.pool }} has no redundancy left. If another of its disks fails, the whole pool is lost.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsRedundancyExhausted.md
+          runbook_url: /runbooks/ZfsRedundancyExhausted
 
       - alert: ZfsPoolDegraded
         # The state is read at each scrape, the number of disks that may still fail comes with the next report. Alertmanager
@@ -216,7 +216,7 @@ groups:
             `zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`.
           description: >-
             {{ $labels.pool }} still serves all its data, but with fewer disks than it was built with.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolDegraded.md
+          runbook_url: /runbooks/ZfsPoolDegraded
 
       - alert: ZfsDataErrors
         # The kernel counts damaged blocks, several to a file; only root may list the files.
@@ -235,7 +235,7 @@ groups:
           description: >-
             ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data
             is fine.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDataErrors.md
+          runbook_url: /runbooks/ZfsDataErrors
 
       - alert: ZfsDeviceErrors
         # Only disks that are online: errors of a disk that was taken out belong to ZfsPoolDegraded. Two minutes let zed take it
@@ -265,7 +265,7 @@ groups:
           description: >-
             Disk {{ $labels.disk }} ({{ $labels.vdev }}) has had read, write or checksum errors since the pool was imported or last
             cleared. ZFS repaired what it could from the other disks.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDeviceErrors.md
+          runbook_url: /runbooks/ZfsDeviceErrors
 
       - alert: ZfsDiskSlow
         # ZFS counts what took longer than 30 s (`zio_slow_io_ms`). A healthy disk does not do that even once.
@@ -291,7 +291,7 @@ groups:
           description: >-
             Disk {{ $labels.disk }} ({{ $labels.vdev }}) answered {{ $value }} {{ if eq $value 1.0 }}request{{ else }}requests{{ end }}
             only after more than 30 seconds within the last hour. One slow disk slows down the whole pool.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDiskSlow.md
+          runbook_url: /runbooks/ZfsDiskSlow
 
       - alert: ZfsSpareFailed
         # The pool stays ONLINE, and nobody notices until the spare is needed. A spare that is in use says `spared`.
@@ -318,7 +318,7 @@ groups:
           description: >-
             {{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool }} fails, nothing takes its place.
             {{- else }}The data of {{ $labels.pool }} is safe, reading it may be slower.{{ end }}
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsSpareFailed.md
+          runbook_url: /runbooks/ZfsSpareFailed
 
       - alert: ZfsResilverStalled
         # Three hours: on a large pool the kernel reads metadata for up to two hours before it copies anything.
@@ -339,7 +339,7 @@ groups:
             {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} 5`.
           description: >-
             Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsResilverStalled.md
+          runbook_url: /runbooks/ZfsResilverStalled
 
       - alert: ZfsScrubOverdue
         # 35 days: Debian scrubs on the second Sunday of each month, at most 35 days apart, and a scrub in progress counts.
@@ -376,7 +376,7 @@ groups:
             `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.
           description: >-
             A scrub reads all data and repairs silent corruption while there is still a good copy.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsScrubOverdue.md
+          runbook_url: /runbooks/ZfsScrubOverdue
 
       - alert: ZfsPoolCapacity
         # Full is what writers find full: ZFS keeps a reserve, and reservations and quotas take space that is not allocated. Where
@@ -408,7 +408,7 @@ groups:
             See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Delete the oldest snapshots first.
           description: >-
             ZFS slows down above 90 %, and writes fail when the pool is full.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolCapacity.md
+          runbook_url: /runbooks/ZfsPoolCapacity
 
       - alert: ZfsPoolFull
         # Critical only if writes fail before the morning, or fail already: what is left, less what 12 hours take at the rate of the
@@ -448,4 +448,4 @@ groups:
             recreate.
           description: >-
             The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolFull.md
+          runbook_url: /runbooks/ZfsPoolFull

@@ -28,4 +28,4 @@ groups:
             certificate {{ $labels.name }}`.
           description: >-
             cert-manager tries again and again, and fails. Most often the DNS entry or the token of the DNS provider has changed.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertificateNotRenewed.md
+          runbook_url: /runbooks/CertificateNotRenewed

@@ -22,4 +22,4 @@ groups:
             Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{ $labels.device }}`.
           description: >-
             The disk cannot read these sectors. What was in them is lost, unless a pool or a backup has it.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskBadSectors.md
+          runbook_url: /runbooks/DiskBadSectors

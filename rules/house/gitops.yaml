@@ -24,7 +24,7 @@ groups:
             Read the reason: `flux get all -A --status-selector ready=false`.
           description: >-
             The cluster keeps running as it was.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/FluxStuck.md
+          runbook_url: /runbooks/FluxStuck
 
       - alert: ArgoAppStuck
         # Only apps that Argo CD should synchronise by itself. If an app does not run, AppDown says so.
@@ -42,7 +42,7 @@ groups:
             Read the reason: `argocd app get {{ $labels.name }}`, or open the app in Argo CD.
           description: >-
             The cluster keeps running as it was.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ArgoAppStuck.md
+          runbook_url: /runbooks/ArgoAppStuck
 
       - alert: SealedSecretFailed
         # 1 is unsealed, 0 is not known yet, -1 failed.
@@ -63,4 +63,4 @@ groups:
             says how.
           description: >-
             The app that needs this secret keeps the old value, or does not start.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SealedSecretFailed.md
+          runbook_url: /runbooks/SealedSecretFailed

@@ -23,7 +23,7 @@ groups:
             Find where it is mounted: `findmnt {{ $labels.device }}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
           description: >-
             There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostDiskFilling.md
+          runbook_url: /runbooks/HostDiskFilling
 
       - alert: HostInodesLow
         # Only file systems with a fixed number of inodes.
@@ -42,7 +42,7 @@ groups:
             Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`.
           description: >-
             Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostInodesLow.md
+          runbook_url: /runbooks/HostInodesLow
 
       - alert: HostRebootLoop
         # Counts how often the uptime started again. The boot time itself changes whenever the clock is set.
@@ -58,7 +58,7 @@ groups:
             Check the power supply and the cable first. Then read how the last run ended: `journalctl -b -1 -n 50`.
           description: >-
             A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostRebootLoop.md
+          runbook_url: /runbooks/HostRebootLoop
 
       - alert: HostMemoryLow
         # ZFS gives back its cache (ARC) when programs need memory, but Linux does not count it as available.
@@ -83,7 +83,7 @@ groups:
             See what uses it: `top -o %MEM`. Restart it, or give it a limit.
           description: >-
             When memory runs out, the kernel kills the largest program, whatever that is.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostMemoryLow.md
+          runbook_url: /runbooks/HostMemoryLow
 
       - alert: HostOutOfMemory
         # Also counts containers that reach their own limit. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first.
@@ -101,7 +101,7 @@ groups:
             See which program it was: `journalctl -k -g 'killed process'`. Then check whether it runs again.
           description: >-
             A program needed more memory than the host had, or more than the limit of its container.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostOutOfMemory.md
+          runbook_url: /runbooks/HostOutOfMemory
 
       - alert: EccUncorrected
         # The counter is lost at a reboot. `> 0` without a window would fire until then.
@@ -118,7 +118,7 @@ groups:
             Stop what writes important data, and shut the host down. The log names the memory module: `journalctl -k -g EDAC`.
           description: >-
             ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccUncorrected.md
+          runbook_url: /runbooks/EccUncorrected
 
       - alert: EccCorrected
         # A single error now and then is normal.
@@ -136,7 +136,7 @@ groups:
             replace it.
           description: >-
             ECC memory corrected these errors, so no data is wrong yet.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccCorrected.md
+          runbook_url: /runbooks/EccCorrected
 
       - alert: HostTooHot
         # Against the limit of each sensor, not a fixed number: NVMe disks without a fan run at 70 °C. Some sensors report a limit of 0 or
@@ -160,7 +160,7 @@ groups:
             Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.
           description: >-
             At its limit the device slows down or switches itself off.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostTooHot.md
+          runbook_url: /runbooks/HostTooHot
 
       - alert: HostClockNotSynced
         # Some time services never set the kernel's flag, but keep the estimated error low.
@@ -181,7 +181,7 @@ groups:
             Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl set-ntp true`.
           description: >-
             No time server has set this clock for hours. A clock that is minutes off breaks TLS, logins with codes, and the cluster.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostClockNotSynced.md
+          runbook_url: /runbooks/HostClockNotSynced
 
       - alert: HostUnitFailed
         # Needs the collector `systemd`, which is on in Debian's package. The excluded units fail on healthy hosts, for example without
@@ -202,7 +202,7 @@ groups:
             Read why: `journalctl -u {{ $labels.name }} -n 50`. Then start it: `sudo systemctl restart {{ $labels.name }}`.
           description: >-
             systemd has given up on this unit. It does not start again by itself.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostUnitFailed.md
+          runbook_url: /runbooks/HostUnitFailed
 
       - alert: HostLinkSlow
         # In Mbit/s, compared with the fastest speed of the last week. A speed of -1 is unknown.
@@ -223,4 +223,4 @@ groups:
             Replace the cable, or try another port of the switch.
           description: >-
             One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and volumes on the network get ten times slower.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostLinkSlow.md
+          runbook_url: /runbooks/HostLinkSlow

@@ -30,7 +30,7 @@ groups:
             Check whether the host is up: `ping {{ $labels.instance }}`. If it is, see why: `kubectl describe node {{ $labels.instance }}`.
           description: >-
             Kubernetes starts the pods on other nodes, except those with a volume on this one.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/KubeNodeDown.md
+          runbook_url: /runbooks/KubeNodeDown
 
       - alert: KubeNodeEvicting
         expr: >-
@@ -56,7 +56,7 @@ groups:
           description: >-
             The node has less {{ if eq $labels.condition "DiskPressure" }}disk space{{ else }}memory{{ end }} left than Kubernetes keeps
             in reserve. The stopped pods start elsewhere, and the next node may be full soon.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/KubeNodeEvicting.md
+          runbook_url: /runbooks/KubeNodeEvicting
 
       - alert: AppDown
         expr: >-
@@ -81,7 +81,7 @@ groups:
             say why it does not run.
           description: >-
             None of its pods is ready, so nobody can use it.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppDown.md
+          runbook_url: /runbooks/AppDown
 
       - alert: AppUpdateFailed
         # Kubernetes gives up after ten minutes and keeps the old pods.
@@ -104,7 +104,7 @@ groups:
             `kubectl -n {{ $labels.namespace }} rollout undo deployment {{ $labels.app }}`, or revert the change in Git.
           description: >-
             Nobody notices yet. If the old pod stops, for example at a reboot, the app is down.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppUpdateFailed.md
+          runbook_url: /runbooks/AppUpdateFailed
 
       - alert: AppOutOfMemory
         expr: >-
@@ -129,7 +129,7 @@ groups:
             `resources.limits.memory`.
           description: >-
             Kubernetes has started it again. If it always needs that much, this repeats.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppOutOfMemory.md
+          runbook_url: /runbooks/AppOutOfMemory
 
       - alert: VolumeFull
         # Volumes that are folders on the node's disk all report the numbers of that disk: one full disk, thirty alerts. HostDiskFull has
@@ -156,7 +156,7 @@ groups:
             `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`, `spec.resources.requests.storage`.
           description: >-
             A database on a full volume stops, and may not start again before there is space.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VolumeFull.md
+          runbook_url: /runbooks/VolumeFull
 
       - alert: CronJobFailing
         # Ends with the next success. A failed job that is still listed is no problem by itself. Six hours: a job of the night is
@@ -186,7 +186,7 @@ groups:
             `kubectl -n {{ $labels.namespace }} logs job/NAME`.
           description: >-
             This CronJob was started, and has not succeeded since.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CronJobFailing.md
+          runbook_url: /runbooks/CronJobFailing
 
       - alert: ClusterDnsFailing
         # The value is in percent. Without the second half, three failures in a quiet night would be many.
@@ -206,4 +206,4 @@ groups:
             respond.
           description: >-
             CoreDNS cannot answer (SERVFAIL). Apps that need another name than those in the cluster fail or get slow.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ClusterDnsFailing.md
+          runbook_url: /runbooks/ClusterDnsFailing

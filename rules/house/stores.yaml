@@ -22,7 +22,7 @@ groups:
             See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups with the tool that made them.
           description: >-
             Whatever is stored there cannot be written when it is full.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MinioFull.md
+          runbook_url: /runbooks/MinioFull
 
       - alert: MinioDriveOffline
         expr: >-
@@ -41,4 +41,4 @@ groups:
             See which drive it is: `mc admin info ALIAS`. Then check whether its disk is mounted.
           description: >-
             MinIO spreads data over its drives and survives the loss of some.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MinioDriveOffline.md
+          runbook_url: /runbooks/MinioDriveOffline

@@ -21,7 +21,7 @@ groups:
             `amtool check-config /etc/prometheus/alertmanager.yml`.
           description: >-
             New rules and targets are not in use. After a restart, the program will not start at all.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ConfigRejected.md
+          runbook_url: /runbooks/ConfigRejected
 
       - alert: ScrapeFailing
         # Our own programs have ExporterDown and RouterDown. MicroK8s has no separate processes for the parts of the control plane, which
@@ -42,4 +42,4 @@ groups:
             The targets page of Prometheus (`/targets`) has the error. Start the exporter, or remove the target from `prometheus.yml`.
           description: >-
             Prometheus has had no metrics from this target for 15 minutes.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ScrapeFailing.md
+          runbook_url: /runbooks/ScrapeFailing

@@ -26,7 +26,7 @@ groups:
             Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.
           description: >-
             The next backup cannot start, or runs beside this one.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupTakesTooLong.md
+          runbook_url: /runbooks/BackupTakesTooLong
 
       # For hosts whose clock may be wrong: says at once why a backup does not count. BackupOverdue would fire later.
       - alert: BackupInFuture
@@ -49,7 +49,7 @@ groups:
             backup with the wrong time.
           description: >-
             It does not count before its time has come, so the backup may be reported as overdue.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupInFuture.md
+          runbook_url: /runbooks/BackupInFuture
 
       # For restic and for `zfs receive -s`: what an interrupted run leaves behind stops later ones.
       - alert: BackupStaleLock
@@ -72,7 +72,7 @@ groups:
             `restic unlock` removes the locks of programs that do not run any more, and no others.{{ end }}
           description: >-
             A run was interrupted and did not clean up.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupStaleLock.md
+          runbook_url: /runbooks/BackupStaleLock
 
       # For those who do not monitor the disk that backups are stored on.
       - alert: BackupSpaceLow
@@ -91,7 +91,7 @@ groups:
             See what uses the space, then delete old backups with the tool that made them, or add a disk.
           description: >-
             The backups stop when the disk is full.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupSpaceLow.md
+          runbook_url: /runbooks/BackupSpaceLow
 
       # For those who verify their backups with `gjallarhorn-exporter run --event verify`.
       - alert: BackupVerifyFailed
@@ -109,7 +109,7 @@ groups:
             Read the log of the verification. Make a new backup on another disk before you repair anything.
           description: >-
             The stored data is damaged, or the verification itself did not work.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupVerifyFailed.md
+          runbook_url: /runbooks/BackupVerifyFailed
 
       # For the same: a verification that nobody runs any more. To verify less often, change the number of days.
       - alert: BackupVerifyOverdue
@@ -127,7 +127,7 @@ groups:
             why its timer did not.
           description: >-
             Damaged backups look good until somebody reads them.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupVerifyOverdue.md
+          runbook_url: /runbooks/BackupVerifyOverdue
 
       # For restic: files in the folder `snapshots` that are damaged, or encrypted with another key.
       - alert: BackupDamaged
@@ -144,7 +144,7 @@ groups:
             `journalctl -u gjallarhorn-exporter | grep snapshot` on {{ stripPort $labels.instance }} names them. Then `restic check`.
           description: >-
             These snapshots cannot be restored. Where some files are damaged, others may be.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupDamaged.md
+          runbook_url: /runbooks/BackupDamaged
 
       # For those who install the exporter on every node of a cluster: one of them should watch its backups. If you have several
       # clusters, leave this rule out: it cannot tell them apart.
@@ -166,7 +166,7 @@ groups:
             `/etc/gjallarhorn/exporter.yaml` on all but one.
           description: >-
             Each of these exporters watches the backups of the whole cluster.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupWatchedTwice.md
+          runbook_url: /runbooks/BackupWatchedTwice
 
       # For those who name an `asset` at the targets of the backup role: fewer fresh copies than `copies` and `offsite-copies` say. The
       # copies of one asset may be watched by several exporters. With the label `place` it is about copies in another house.
@@ -197,4 +197,4 @@ groups:
             See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.
           description: >-
             A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupCopiesMissing.md
+          runbook_url: /runbooks/BackupCopiesMissing

@@ -20,7 +20,7 @@ groups:
             Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands.
           description: >-
             Swap is off now, but something on this host turns it on at boot.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeSwapWillReturn.md
+          runbook_url: /runbooks/NodeSwapWillReturn
 
       # For those who copy SD cards: two hosts with the same machine-id share DHCP leases, journals and node identities.
       - alert: NodeMachineIdDuplicate
@@ -39,7 +39,7 @@ groups:
             On all but one: `rm /etc/machine-id /var/lib/dbus/machine-id`, then `systemd-machine-id-setup` and reboot.
           description: >-
             An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeMachineIdDuplicate.md
+          runbook_url: /runbooks/NodeMachineIdDuplicate
 
       # For Kubernetes nodes that are set up by hand: settings that Raspberry Pi OS leaves off, and kernels changed by an update.
       - alert: NodeNotConform
@@ -61,4 +61,4 @@ groups:
             `kernel=kernel8.img` for a page size of 4 KiB. Then reboot.{{ end }}
           description: >-
             The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeNotConform.md
+          runbook_url: /runbooks/NodeNotConform

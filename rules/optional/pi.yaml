@@ -21,7 +21,7 @@ groups:
             Check the cable first, then the power supply, then USB disks.
           description: >-
             The firmware records that the voltage was too low at least once since boot. The exporter itself has seen no drop.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiUnderVoltageSinceBoot.md
+          runbook_url: /runbooks/PiUnderVoltageSinceBoot
 
       # For boards whose speed matters: the only proof that the CPU does not run at the clock that Linux shows.
       - alert: PiClockBelowRequested
@@ -44,7 +44,7 @@ groups:
             Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
           description: >-
             Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiClockBelowRequested.md
+          runbook_url: /runbooks/PiClockBelowRequested
 
       # For those who would rather clean a fan than wait for PiThrottled: fires five degrees before the firmware throttles.
       - alert: PiHot
@@ -62,7 +62,7 @@ groups:
             Clean the fan and vents, and check that the fan spins.
           description: >-
             The fan of a Pi 5 runs at full speed from 75 °C, so it cannot cool any better than now.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiHot.md
+          runbook_url: /runbooks/PiHot
 
       # For owners of a 3B+ or 3A+ whose speed matters. These models slow down by design.
       - alert: PiSoftTempLimit
@@ -80,7 +80,7 @@ groups:
             Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot.
           description: >-
             The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSoftTempLimit.md
+          runbook_url: /runbooks/PiSoftTempLimit
 
       # For boards that need their fan. Opt-in because the speed sensor of a Pi 5 can be wrong; the exporter reports a stalled fan
       # only after a minute without a turn while the CPU gets warmer.
@@ -98,7 +98,7 @@ groups:
             Look at the fan. If it does not spin, check its plug and whether something blocks it.
           description: >-
             The fan is switched on but has not turned for a minute, and the CPU is getting warmer.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiFanStalled.md
+          runbook_url: /runbooks/PiFanStalled
 
       # For a Pi 5 with the active cooler: the bootloader ignores a fan that does not spin at boot, and nothing else reports it.
       - alert: PiFanGone
@@ -115,7 +115,7 @@ groups:
             Push the plug in until it clicks, then reboot: the fan is only detected at boot.
           description: >-
             This board had a fan within the last day and has now booted without it.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiFanGone.md
+          runbook_url: /runbooks/PiFanGone
 
       # For a Pi 5 with disks: an early warning before PiUnderVoltage.
       - alert: PiSupplyLow
@@ -133,7 +133,7 @@ groups:
             Use a shorter cable, or give the USB disks their own power supply.
           description: >-
             The board has had less than 4.8 V for ten minutes, 5 V is normal. Some boards already slow down at 4.75 V.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSupplyLow.md
+          runbook_url: /runbooks/PiSupplyLow
 
       # For a Pi 5 with an NVMe or USB disk: with a supply of less than 5 A it limits all USB ports together to 600 mA.
       - alert: PiPsuWeak
@@ -151,7 +151,7 @@ groups:
             `/boot/firmware/config.txt`.
           description: >-
             This is what the power supply and the board agreed on at boot. A board that is powered through its pins always shows 3 A.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiPsuWeak.md
+          runbook_url: /runbooks/PiPsuWeak
 
       # For those who want to know in the morning why a node was down at night.
       - alert: PiResetByPower
@@ -172,7 +172,7 @@ groups:
             supply, then USB disks.{{ end }}
           description: >-
             The board's power chip records why it last reset the board.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiResetByPower.md
+          runbook_url: /runbooks/PiResetByPower
 
       # For boards that need the right time before they have a network.
       - alert: PiRtcCellLow
@@ -189,7 +189,7 @@ groups:
             Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
           description: >-
             The battery that keeps the clock running while the board is off is almost empty.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiRtcCellLow.md
+          runbook_url: /runbooks/PiRtcCellLow
 
       # For those who change kernels and udev rules: names the sensor that an update took away, earlier than SourceStale.
       - alert: PiSensorLost
@@ -210,7 +210,7 @@ groups:
             See the reason and the fix: `gjallarhorn-exporter explain pi`.
           description: >-
             Without this sensor its alerts cannot fire. After a kernel update the usual cause is the permissions of a device.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSensorLost.md
+          runbook_url: /runbooks/PiSensorLost
 
       # For those who need every voltage drop counted: while the sampler is stuck, none is.
       - alert: PiSamplerStale
@@ -230,4 +230,4 @@ groups:
             Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.
           description: >-
             The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of date.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSamplerStale.md
+          runbook_url: /runbooks/PiSamplerStale

@@ -23,7 +23,7 @@ groups:
             certificate.
           description: >-
             The leader should replace a failed voter with a standby within half a minute, and has not done so.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterNotPromoted.md
+          runbook_url: /runbooks/VoterNotPromoted
 
       # For slow disks and busy Pis: each election stops all writes for five to ten seconds.
       - alert: LeaderFlapping
@@ -39,7 +39,7 @@ groups:
             Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD cards.
           description: >-
             The cluster keeps losing its leader because it answers too late, most often because of its disk.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/LeaderFlapping.md
+          runbook_url: /runbooks/LeaderFlapping
 
       # For clusters that span several networks: two halves that each believe they are the cluster. Never seen to last.
       - alert: SplitView
@@ -60,7 +60,7 @@ groups:
           description: >-
             Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do, the changes of
             one get lost.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SplitView.md
+          runbook_url: /runbooks/SplitView
 
       # For those who change firewalls and switches: a connection that is blocked in one direction while the cluster still works.
       - alert: PartialPartition
@@ -81,7 +81,7 @@ groups:
             On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} 19001` and `ip route get {{ $labels.node }}`.
           description: >-
             The connection between two members is blocked. The cluster may stop when the leader changes.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PartialPartition.md
+          runbook_url: /runbooks/PartialPartition
 
       # For those who add and remove nodes: a member with an old member list makes decisions from it.
       - alert: RoleTableDiffers
@@ -98,7 +98,7 @@ groups:
             On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
           description: >-
             A voter or standby should have the leader's member list within seconds.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleTableDiffers.md
+          runbook_url: /runbooks/RoleTableDiffers
 
       # For those who remove nodes: one that was removed but still runs is a cluster of its own.
       - alert: RemovedNodeRunning
@@ -119,7 +119,7 @@ groups:
             On {{ $labels.node }}: `microk8s leave`.
           description: >-
             The node is running, but the leader does not list it as a member.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RemovedNodeRunning.md
+          runbook_url: /runbooks/RemovedNodeRunning
 
       # For those who reinstall nodes: a member that no longer exists makes every count wrong.
       - alert: GhostMember
@@ -139,7 +139,7 @@ groups:
             If the node is gone for good, run on another one: `microk8s remove-node {{ $labels.node }} --force`.
           description: >-
             The member list has a spare that never responds: a node that was reinstalled, or switched off without leaving.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/GhostMember.md
+          runbook_url: /runbooks/GhostMember
 
       # For those who set failure domains: one of them holds too many voters.
       - alert: DomainNotTolerated
@@ -160,7 +160,7 @@ groups:
             of one.
           description: >-
             Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DomainNotTolerated.md
+          runbook_url: /runbooks/DomainNotTolerated
 
       # For everybody whose cluster outlives its certificates: `microk8s refresh-certs` does not renew cluster.crt.
       - alert: CertExpiring
@@ -180,7 +180,7 @@ groups:
             {{- else }}Renew it on every node: `microk8s refresh-certs -e {{ $labels.file }}`.{{ end }}
           description: >-
             All nodes have the same certificate, so they all stop talking to each other in the same minute.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertExpiring.md
+          runbook_url: /runbooks/CertExpiring
 
       # For those who replace certificates by hand: one node still has the old one.
       - alert: CertMismatch
@@ -197,7 +197,7 @@ groups:
             Compare them: `sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt` on each node.
           description: >-
             All nodes of a cluster need the same certificate and key.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertMismatch.md
+          runbook_url: /runbooks/CertMismatch
 
       # For SD cards and small disks: VoterLagging fires only when the disk is already full.
       - alert: StoreDiskLow
@@ -218,7 +218,7 @@ groups:
             See what takes up the space: `du -xh / | sort -h | tail -20`. Delete unused images: `microk8s ctr images prune --all`.
           description: >-
             dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreDiskLow.md
+          runbook_url: /runbooks/StoreDiskLow
 
       # For SD cards: dqlite repairs a corrupt file silently, and the card that caused it is still in use.
       - alert: StoreCorrupt
@@ -236,7 +236,7 @@ groups:
             Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
           description: >-
             dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreCorrupt.md
+          runbook_url: /runbooks/StoreCorrupt
 
       # For the same: a node with a gap in its log does not start again.
       - alert: StoreGap
@@ -253,7 +253,7 @@ groups:
             Do not restart this node now. When the other voters are up, let it leave the cluster and join again (runbook).
           description: >-
             Log entries are missing on the disk of this node.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreGap.md
+          runbook_url: /runbooks/StoreGap
 
       # For addresses assigned by DHCP: a node whose address has changed cannot start again.
       - alert: IdentityBroken
@@ -275,7 +275,7 @@ groups:
             back.
           description: >-
             The cluster files on this node do not match its address or its membership.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/IdentityBroken.md
+          runbook_url: /runbooks/IdentityBroken
 
       # For hosts with many databases: dqlite does not start when the kernel has no asynchronous I/O requests left.
       - alert: AioExhausted
@@ -292,7 +292,7 @@ groups:
             Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.
           description: >-
             Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AioExhausted.md
+          runbook_url: /runbooks/AioExhausted
 
       # For slow nodes: when dqlite uses a full core it answers late, and the cluster elects a leader again and again.
       - alert: DqliteCpuHigh
@@ -310,4 +310,4 @@ groups:
             `gjallarhorn-exporter explain quorum`.
           description: >-
             The datastore is permanently busy. Its voters answer late, which leads to leader elections.
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DqliteCpuHigh.md
+          runbook_url: /runbooks/DqliteCpuHigh

@@ -31,7 +31,7 @@ tests:
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
               description: "If the data is lost now, everything since the last good backup is lost with it."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupOverdue.md
+              runbook_url: /runbooks/BackupOverdue
     promql_expr_test:
       - expr: count(count_over_time(ALERTS{alertname="BackupOverdue",alertstate="firing"}[2h])) == 1 and count(ALERTS{alertname="BackupOverdue",alertstate="firing"}) == 1
         eval_time: 35h
@@ -73,7 +73,7 @@ tests:
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
               description: "If the data is lost now, everything since the last good backup is lost with it."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupOverdue.md
+              runbook_url: /runbooks/BackupOverdue
       - alertname: BackupOverdue
         eval_time: 963h
         exp_alerts:
@@ -84,7 +84,7 @@ tests:
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
               description: "If the data is lost now, everything since the last good backup is lost with it."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupOverdue.md
+              runbook_url: /runbooks/BackupOverdue
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: monthly}
             exp_annotations:
               summary: "tank: no good backup of monthly for 40 days, due every 30 days"
@@ -92,7 +92,7 @@ tests:
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
               description: "If the data is lost now, everything since the last good backup is lost with it."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupOverdue.md
+              runbook_url: /runbooks/BackupOverdue
 
   - name: a backup that never ran is told once its first deadline has passed
     interval: 1h
@@ -116,7 +116,7 @@ tests:
                 Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain
                 backup` on odin.
               description: "This backup is in the exporter's configuration, and not one good copy of it was found."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupNeverSucceeded.md
+              runbook_url: /runbooks/BackupNeverSucceeded
 
   - name: an empty backup is told at once, by files or by size; a failed one is not called empty
     interval: 5m
@@ -144,7 +144,7 @@ tests:
               description: >-
                 The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete
                 the last good one.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupEmpty.md
+              runbook_url: /runbooks/BackupEmpty
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: mail}
             exp_annotations:
               summary: "mail: last backup is EMPTY (0 bytes, usually 5GiB). Is its folder mounted?"
@@ -155,7 +155,7 @@ tests:
               description: >-
                 The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete
                 the last good one.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupEmpty.md
+              runbook_url: /runbooks/BackupEmpty
 
   - name: a backup with something in it, and no backup at all
     interval: 5m
@@ -189,14 +189,14 @@ tests:
               over: "home: incomplete backup alert cleared"
               action: "Read the log of the backup job for the first error, and start it again."
               description: "Some files or volumes are missing in the newest backup. Older ones are not affected."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupIncomplete.md
+              runbook_url: /runbooks/BackupIncomplete
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: nas, result: failed}
             exp_annotations:
               summary: "nas: last backup failed. Read the log of its job"
               over: "nas: incomplete backup alert cleared"
               action: "Read the log of the backup job for the first error, and start it again."
               description: "Nothing can be restored from the newest backup. Older ones are not affected."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupIncomplete.md
+              runbook_url: /runbooks/BackupIncomplete
     promql_expr_test:
       - {expr: 'ALERTS{alertname="BackupIncomplete",target="home"}', eval_time: 1h, exp_samples: []}
 
@@ -223,7 +223,7 @@ tests:
                 Compare sizes and files: `gjallarhorn-exporter explain backup` on odin. If you deleted data on purpose, the alert ends
                 after four more backups.
               description: "Much of what was in the backups before is missing in the newest one."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupShrunk.md
+              runbook_url: /runbooks/BackupShrunk
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: size}
             exp_annotations:
               summary: "size: last backup has only 10 % of what is usual. Is something not mounted?"
@@ -232,7 +232,7 @@ tests:
                 Compare sizes and files: `gjallarhorn-exporter explain backup` on odin. If you deleted data on purpose, the alert ends
                 after four more backups.
               description: "Much of what was in the backups before is missing in the newest one."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupShrunk.md
+              runbook_url: /runbooks/BackupShrunk
 
   - name: all backups gone is critical, the newest deleted a warning for a day, an old one that expires is nothing
     interval: 1h
@@ -256,7 +256,7 @@ tests:
               description: >-
                 Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
                 script, or somebody who should not have access.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupLost.md
+              runbook_url: /runbooks/BackupLost
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: home}
             exp_annotations:
               summary: "home: newest backup was deleted, the last good one is 11 h old"
@@ -266,7 +266,7 @@ tests:
               description: >-
                 Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
                 script, or somebody who should not have access.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupLost.md
+              runbook_url: /runbooks/BackupLost
     promql_expr_test:
       - expr: count by (target) (ALERTS{alertname="BackupLost"})
         eval_time: 50h
@@ -293,7 +293,7 @@ tests:
               description: >-
                 The exporter cannot read where the backups of photos are. They may be fine. If this lasts until the next one is due, it
                 counts as overdue.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupUnreadable.md
+              runbook_url: /runbooks/BackupUnreadable
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, item: typo, target: typo, state: absent}
             exp_annotations:
               summary: "typo: cannot see its backups (absent). Run gjallarhorn-exporter explain backup on odin"
@@ -302,7 +302,7 @@ tests:
               description: >-
                 The exporter cannot read where the backups of typo are. They may be fine. If this lasts until the next one is due, it
                 counts as overdue.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupUnreadable.md
+              runbook_url: /runbooks/BackupUnreadable
 
   - name: a storage location of Velero that becomes unavailable
     interval: 5m
@@ -320,4 +320,4 @@ tests:
               over: "cluster: nas, unavailable storage alert cleared"
               action: "Read the reason: `gjallarhorn-exporter explain backup` on odin, or `velero backup-location get`."
               description: "Backups cannot be made or restored until the storage is available."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupStoreUnavailable.md
+              runbook_url: /runbooks/BackupStoreUnavailable

@@ -25,7 +25,7 @@ tests:
               action: >-
                 Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.
               description: "The next backup cannot start, or runs beside this one."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupTakesTooLong.md
+              runbook_url: /runbooks/BackupTakesTooLong
       # It has ended.
       - {alertname: BackupTakesTooLong, eval_time: 13h, exp_alerts: []}
 
@@ -45,7 +45,7 @@ tests:
                 Compare `date` on the host that makes the backup and on odin. Correct the clock, then delete the backup with the wrong
                 time.
               description: "It does not count before its time has come, so the backup may be reported as overdue."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupInFuture.md
+              runbook_url: /runbooks/BackupInFuture
       - {alertname: BackupInFuture, eval_time: 24h, exp_alerts: []}
 
   - name: what an interrupted run leaves behind
@@ -67,14 +67,14 @@ tests:
               over: "photos: stale lock alert cleared"
               action: "`restic unlock` removes the locks of programs that do not run any more, and no others."
               description: "A run was interrupted and did not clean up."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupStaleLock.md
+              runbook_url: /runbooks/BackupStaleLock
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: usb-disk}
             exp_annotations:
               summary: "usb-disk: 1 interrupted zfs receive, the next replication may fail. Resume or abort it"
               over: "usb-disk: stale lock alert cleared"
               action: "Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy."
               description: "A run was interrupted and did not clean up."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupStaleLock.md
+              runbook_url: /runbooks/BackupStaleLock
 
   # photos is full after two more weeks. weekly loses 800 GB with each backup and gets them back. new has no history.
   - name: a disk that fills up, one with a weekly rhythm, and one that was full from the start
@@ -94,7 +94,7 @@ tests:
               over: "photos: low backup space alert cleared"
               action: "See what uses the space, then delete old backups with the tool that made them, or add a disk."
               description: "The backups stop when the disk is full."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupSpaceLow.md
+              runbook_url: /runbooks/BackupSpaceLow
 
   - name: a verification that failed, one that nobody runs any more, and one that is fine
     interval: 1h
@@ -113,7 +113,7 @@ tests:
               over: "photos: failed verification alert cleared"
               action: "Read the log of the verification. Make a new backup on another disk before you repair anything."
               description: "The stored data is damaged, or the verification itself did not work."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupVerifyFailed.md
+              runbook_url: /runbooks/BackupVerifyFailed
       - {alertname: BackupVerifyFailed, eval_time: 25h, exp_alerts: []}
       - {alertname: BackupVerifyOverdue, eval_time: 35d, exp_alerts: []}
       - alertname: BackupVerifyOverdue
@@ -127,7 +127,7 @@ tests:
                 Start the verification by hand: `gjallarhorn-exporter run --target photos --event verify -- COMMAND`. Then see why its
                 timer did not.
               description: "Damaged backups look good until somebody reads them."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupVerifyOverdue.md
+              runbook_url: /runbooks/BackupVerifyOverdue
 
   - name: snapshots that cannot be read
     interval: 5m
@@ -145,7 +145,7 @@ tests:
               over: "photos: damaged snapshots alert cleared"
               action: "`journalctl -u gjallarhorn-exporter | grep snapshot` on odin names them. Then `restic check`."
               description: "These snapshots cannot be restored. Where some files are damaged, others may be."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupDamaged.md
+              runbook_url: /runbooks/BackupDamaged
 
   # Two hosts may well have folders of the same name.
   - name: two exporters that watch the same Velero
@@ -168,7 +168,7 @@ tests:
                 Ask Prometheus for `backup_target_info{kind="velero"}` to see which they are. Remove the target from
                 `/etc/gjallarhorn/exporter.yaml` on all but one.
               description: "Each of these exporters watches the backups of the whole cluster."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupWatchedTwice.md
+              runbook_url: /runbooks/BackupWatchedTwice
       - {alertname: BackupWatchedTwice, eval_time: 5h, exp_alerts: []}
 
   - name: copies that two exporters watch are counted together
@@ -202,7 +202,7 @@ tests:
                 See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.
               description: &description >-
                 A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
-              runbook_url: &runbook https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupCopiesMissing.md
+              runbook_url: &runbook /runbooks/BackupCopiesMissing
       - alertname: BackupCopiesMissing
         eval_time: 12h
         exp_alerts:

@@ -27,7 +27,7 @@ tests:
                 description: >-
                   Databases and logs cannot write to a full disk (/dev/mmcblk0p2). MicroK8s stops pods
                   when less than 1 GiB is free.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostDiskFull.md"
+                runbook_url: "/runbooks/HostDiskFull"
       - {alertname: HostDiskFull, eval_time: 45m, exp_alerts: []}
 
   - name: none of these is a system disk that is full
@@ -71,7 +71,7 @@ tests:
                 description: >-
                   Disks that report this often stop within days or weeks. In a ZFS pool, the other disks
                   still have the data.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskFailing.md"
+                runbook_url: "/runbooks/DiskFailing"
           - exp_labels: {device: nvme2, instance: "thor:9633", job: smartctl, severity: warning}
             exp_annotations:
               summary: "thor: disk nvme2 reports that it is failing. Check its backup, then replace it"
@@ -81,7 +81,7 @@ tests:
                 description: >-
                   Disks that report this often stop within days or weeks. In a ZFS pool, the other disks
                   still have the data.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskFailing.md"
+                runbook_url: "/runbooks/DiskFailing"
           - exp_labels: {device: sdb, instance: "odin:9633", job: smartctl, severity: warning}
             exp_annotations:
               summary: "odin: disk sdb reports that it is failing. Check its backup, then replace it"
@@ -93,7 +93,7 @@ tests:
                 description: >-
                   Disks that report this often stop within days or weeks. In a ZFS pool, the other disks
                   still have the data.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskFailing.md"
+                runbook_url: "/runbooks/DiskFailing"
 
   - name: a failing disk that sleeps for forty minutes is still failing
     interval: 1m

@@ -28,7 +28,7 @@ tests:
                   `kubectl -n web get pods`, then `kubectl -n web describe pod NAME`: the last lines say
                   why it does not run.
                 description: "None of its pods is ready, so nobody can use it."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppDown.md"
+                runbook_url: "/runbooks/AppDown"
 
   - name: a database and a service on every node are down
     interval: 1m
@@ -51,7 +51,7 @@ tests:
                   `kubectl -n web get pods`, then `kubectl -n web describe pod NAME`: the last lines say
                   why it does not run.
                 description: "None of its pods is ready, so nobody can use it."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppDown.md"
+                runbook_url: "/runbooks/AppDown"
           - exp_labels: {app: speaker, namespace: kube-system, severity: warning}
             exp_annotations:
               summary: "kube-system/speaker: has been down for 15 min. Run kubectl -n kube-system get pods"
@@ -61,7 +61,7 @@ tests:
                   `kubectl -n kube-system get pods`, then `kubectl -n kube-system describe pod NAME`:
                   the last lines say why it does not run.
                 description: "None of its pods is ready, so nobody can use it."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppDown.md"
+                runbook_url: "/runbooks/AppDown"
 
   - name: kube-state-metrics moves, and the alert about an app stays the same
     interval: 1m
@@ -96,7 +96,7 @@ tests:
                   See why the new pod does not start: `kubectl -n web get pods`. To go back: `kubectl -n
                   web rollout undo deployment cloud`, or revert the change in Git.
                 description: "Nobody notices yet. If the old pod stops, for example at a reboot, the app is down."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppUpdateFailed.md"
+                runbook_url: "/runbooks/AppUpdateFailed"
       - {alertname: AppDown, eval_time: 1h, exp_alerts: []}
 
   - name: a container needs more memory than its limit
@@ -129,7 +129,7 @@ tests:
                   Compare its use with its limit: `kubectl -n web top pod db-0`. Then raise
                   `resources.limits.memory`.
                 description: "Kubernetes has started it again. If it always needs that much, this repeats."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppOutOfMemory.md"
+                runbook_url: "/runbooks/AppOutOfMemory"
           - exp_labels: {instance: pi-2, namespace: web, pod: cloud-7d9c5b8f6b-x2x4v, severity: warning}
             exp_annotations:
               summary: "web/cloud: was killed, it needs more memory than its limit. Raise the limit"
@@ -139,7 +139,7 @@ tests:
                   Compare its use with its limit: `kubectl -n web top pod cloud-7d9c5b8f6b-x2x4v`. Then
                   raise `resources.limits.memory`.
                 description: "Kubernetes has started it again. If it always needs that much, this repeats."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppOutOfMemory.md"
+                runbook_url: "/runbooks/AppOutOfMemory"
       - {alertname: AppOutOfMemory, eval_time: 1h, exp_alerts: []}
 
   - name: a volume is almost full
@@ -172,4 +172,4 @@ tests:
                   Delete something in the app, or make the volume larger: `kubectl -n web edit pvc
                   data-db-0`, `spec.resources.requests.storage`.
                 description: "A database on a full volume stops, and may not start again before there is space."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VolumeFull.md"
+                runbook_url: "/runbooks/VolumeFull"

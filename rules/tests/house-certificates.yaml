@@ -33,7 +33,7 @@ tests:
                   cert-manager tries again and again, and fails. Most often the DNS entry or the token
                   of the DNS provider has changed.
                 runbook_url: >-
-                  https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertificateNotRenewed.md
+                  /runbooks/CertificateNotRenewed
           - exp_labels: {exported_namespace: web, name: new-tls, namespace: cert-manager, severity: warning}
             exp_annotations:
               summary: >-
@@ -48,7 +48,7 @@ tests:
                   cert-manager tries again and again, and fails. Most often the DNS entry or the token
                   of the DNS provider has changed.
                 runbook_url: >-
-                  https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertificateNotRenewed.md
+                  /runbooks/CertificateNotRenewed
           - exp_labels: {name: old-tls, namespace: web, severity: warning}
             exp_annotations:
               summary: "web/old-tls: certificate expired, browsers refuse it. Run kubectl get challenges -A"
@@ -61,4 +61,4 @@ tests:
                   cert-manager tries again and again, and fails. Most often the DNS entry or the token
                   of the DNS provider has changed.
                 runbook_url: >-
-                  https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertificateNotRenewed.md
+                  /runbooks/CertificateNotRenewed

@@ -26,5 +26,5 @@ tests:
                 description: >-
                   The disk cannot read these sectors. What was in them is lost, unless a pool or a
                   backup has it.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskBadSectors.md"
+                runbook_url: "/runbooks/DiskBadSectors"
       - {alertname: DiskBadSectors, eval_time: 72h, exp_alerts: []}

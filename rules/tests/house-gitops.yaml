@@ -25,7 +25,7 @@ tests:
                 over: "flux-system/apps: Flux alert cleared"
                 action: "Read the reason: `flux get all -A --status-selector ready=false`."
                 description: "The cluster keeps running as it was."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/FluxStuck.md"
+                runbook_url: "/runbooks/FluxStuck"
           - exp_labels: {exported_namespace: media, name: jellyfin, severity: warning}
             exp_annotations:
               summary: "media/jellyfin: Flux cannot apply it, changes in Git have no effect. Run flux get all -A"
@@ -33,7 +33,7 @@ tests:
                 over: "media/jellyfin: Flux alert cleared"
                 action: "Read the reason: `flux get all -A --status-selector ready=false`."
                 description: "The cluster keeps running as it was."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/FluxStuck.md"
+                runbook_url: "/runbooks/FluxStuck"
 
   - name: Argo CD cannot apply an app
     interval: 1m
@@ -54,7 +54,7 @@ tests:
                 over: "nextcloud: Argo CD alert cleared"
                 action: "Read the reason: `argocd app get nextcloud`, or open the app in Argo CD."
                 description: "The cluster keeps running as it was."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ArgoAppStuck.md"
+                runbook_url: "/runbooks/ArgoAppStuck"
 
   - name: a secret cannot be decrypted
     interval: 1m
@@ -76,4 +76,4 @@ tests:
                   Encrypt it again with `kubeseal`. If all secrets fail after a new installation,
                   restore the old key instead: the runbook says how.
                 description: "The app that needs this secret keeps the old value, or does not start."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SealedSecretFailed.md"
+                runbook_url: "/runbooks/SealedSecretFailed"

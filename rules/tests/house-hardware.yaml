@@ -26,7 +26,7 @@ tests:
                 description: >-
                   ECC memory found an error that it could not correct. What was read from there is
                   wrong, and may already be on a disk.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccUncorrected.md"
+                runbook_url: "/runbooks/EccUncorrected"
       - {alertname: EccUncorrected, eval_time: 3h20m, exp_alerts: []}
 
   - name: ECC memory corrects many errors
@@ -48,7 +48,7 @@ tests:
                   See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and
                   put it back. If the errors return, replace it.
                 description: "ECC memory corrected these errors, so no data is wrong yet."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccCorrected.md"
+                runbook_url: "/runbooks/EccCorrected"
 
   - name: an NVMe disk is close to its limit
     interval: 1m
@@ -77,7 +77,7 @@ tests:
                   Check that all fans turn and that dust does not block the air. Then see what keeps the
                   host busy: `top`.
                 description: "At its limit the device slows down or switches itself off."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostTooHot.md"
+                runbook_url: "/runbooks/HostTooHot"
 
   - name: a link becomes slower
     interval: 1m
@@ -101,4 +101,4 @@ tests:
                 description: >-
                   One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and
                   volumes on the network get ten times slower.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostLinkSlow.md"
+                runbook_url: "/runbooks/HostLinkSlow"

@@ -31,7 +31,7 @@ tests:
                 description: >-
                   There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk
                   of the system.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostDiskFilling.md"
+                runbook_url: "/runbooks/HostDiskFilling"
 
   - name: inodes run out
     interval: 1m
@@ -57,7 +57,7 @@ tests:
                 description: >-
                   Nothing can create a file when the inodes are used up, although `df -h` still shows
                   free space.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostInodesLow.md"
+                runbook_url: "/runbooks/HostInodesLow"
 
   - name: three reboots within an hour, and what is none
     interval: 1m
@@ -87,7 +87,7 @@ tests:
                 description: >-
                   A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can
                   damage its disk.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostRebootLoop.md"
+                runbook_url: "/runbooks/HostRebootLoop"
       - {alertname: HostRebootLoop, eval_time: 1h30m, exp_alerts: []}
 
   - name: memory runs out, with the cache of ZFS counted as free
@@ -116,7 +116,7 @@ tests:
                 over: "loki: low memory alert cleared"
                 action: "See what uses it: `top -o %MEM`. Restart it, or give it a limit."
                 description: "When memory runs out, the kernel kills the largest program, whatever that is."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostMemoryLow.md"
+                runbook_url: "/runbooks/HostMemoryLow"
           - exp_labels: {instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
               summary: "pi-2: only 2% of memory left, the kernel kills programs next. Run top -o %MEM"
@@ -124,7 +124,7 @@ tests:
                 over: "pi-2: low memory alert cleared"
                 action: "See what uses it: `top -o %MEM`. Restart it, or give it a limit."
                 description: "When memory runs out, the kernel kills the largest program, whatever that is."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostMemoryLow.md"
+                runbook_url: "/runbooks/HostMemoryLow"
 
   - name: the kernel kills two programs
     interval: 1m
@@ -147,7 +147,7 @@ tests:
                   See which program it was: `journalctl -k -g 'killed process'`. Then check whether it
                   runs again.
                 description: "A program needed more memory than the host had, or more than the limit of its container."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostOutOfMemory.md"
+                runbook_url: "/runbooks/HostOutOfMemory"
       - {alertname: HostOutOfMemory, eval_time: 30m, exp_alerts: []}
 
   - name: nobody sets the clock
@@ -174,7 +174,7 @@ tests:
                 description: >-
                   No time server has set this clock for hours. A clock that is minutes off breaks TLS,
                   logins with codes, and the cluster.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostClockNotSynced.md"
+                runbook_url: "/runbooks/HostClockNotSynced"
 
   - name: a service fails
     interval: 1m
@@ -199,4 +199,4 @@ tests:
                   Read why: `journalctl -u nfs-server.service -n 50`. Then start it: `sudo systemctl
                   restart nfs-server.service`.
                 description: "systemd has given up on this unit. It does not start again by itself."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostUnitFailed.md"
+                runbook_url: "/runbooks/HostUnitFailed"

@@ -28,7 +28,7 @@ tests:
                 over: "web/dump: failing job alert cleared"
                 action: "Read the log of the last run: `kubectl -n web get jobs`, then `kubectl -n web logs job/NAME`."
                 description: "This CronJob was started, and has not succeeded since."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CronJobFailing.md"
+                runbook_url: "/runbooks/CronJobFailing"
           - exp_labels: {cronjob: new, namespace: web, severity: warning}
             exp_annotations:
               summary: "web/new: has never succeeded. Run kubectl -n web get jobs"
@@ -36,7 +36,7 @@ tests:
                 over: "web/new: failing job alert cleared"
                 action: "Read the log of the last run: `kubectl -n web get jobs`, then `kubectl -n web logs job/NAME`."
                 description: "This CronJob was started, and has not succeeded since."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CronJobFailing.md"
+                runbook_url: "/runbooks/CronJobFailing"
       - alertname: CronJobFailing
         eval_time: 51h
         exp_alerts:

@@ -25,7 +25,7 @@ tests:
                 over: "pi-3: lost node alert cleared"
                 action: "Check whether the host is up: `ping pi-3`. If it is, see why: `kubectl describe node pi-3`."
                 description: "Kubernetes starts the pods on other nodes, except those with a volume on this one."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/KubeNodeDown.md"
+                runbook_url: "/runbooks/KubeNodeDown"
 
   - name: a full node stops pods
     interval: 1m
@@ -50,7 +50,7 @@ tests:
                 description: >-
                   The node has less disk space left than Kubernetes keeps in reserve. The stopped pods
                   start elsewhere, and the next node may be full soon.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/KubeNodeEvicting.md"
+                runbook_url: "/runbooks/KubeNodeEvicting"
           - exp_labels: {condition: MemoryPressure, instance: pi-2, severity: warning}
             exp_annotations:
               summary: "pi-2: Kubernetes stops pods on this node, because its memory is full. Move an app away"
@@ -62,7 +62,7 @@ tests:
                 description: >-
                   The node has less memory left than Kubernetes keeps in reserve. The stopped pods start
                   elsewhere, and the next node may be full soon.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/KubeNodeEvicting.md"
+                runbook_url: "/runbooks/KubeNodeEvicting"
 
   - name: DNS fails for a tenth of the queries and more
     interval: 1m
@@ -87,7 +87,7 @@ tests:
                 description: >-
                   CoreDNS cannot answer (SERVFAIL). Apps that need another name than those in the
                   cluster fail or get slow.
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ClusterDnsFailing.md"
+                runbook_url: "/runbooks/ClusterDnsFailing"
 
   - name: a few failures in a quiet night
     interval: 1m

@@ -23,7 +23,7 @@ tests:
                   See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups with the tool
                   that made them.
                 description: "Whatever is stored there cannot be written when it is full."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MinioFull.md"
+                runbook_url: "/runbooks/MinioFull"
       - {alertname: MinioDriveOffline, eval_time: 10m, exp_alerts: []}
       - alertname: MinioDriveOffline
         eval_time: 12m
@@ -35,7 +35,7 @@ tests:
                 over: "minio: MinIO drive alert cleared"
                 action: "See which drive it is: `mc admin info ALIAS`. Then check whether its disk is mounted."
                 description: "MinIO spreads data over its drives and survives the loss of some."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MinioDriveOffline.md"
+                runbook_url: "/runbooks/MinioDriveOffline"
 
   - name: the new metrics
     interval: 1m

@@ -24,7 +24,7 @@ tests:
                   Find the mistake: `promtool check config /etc/prometheus/prometheus.yml`, or `amtool
                   check-config /etc/prometheus/alertmanager.yml`.
                 description: "New rules and targets are not in use. After a restart, the program will not start at all."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ConfigRejected.md"
+                runbook_url: "/runbooks/ConfigRejected"
           - exp_labels: {instance: "pi-1:9093", job: alertmanager, severity: warning}
             exp_annotations:
               summary: "pi-1: alertmanager rejected its new configuration, the old one is in use. Read its log"
@@ -34,7 +34,7 @@ tests:
                   Find the mistake: `promtool check config /etc/prometheus/prometheus.yml`, or `amtool
                   check-config /etc/prometheus/alertmanager.yml`.
                 description: "New rules and targets are not in use. After a restart, the program will not start at all."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ConfigRejected.md"
+                runbook_url: "/runbooks/ConfigRejected"
 
   - name: an exporter does not respond
     interval: 1m
@@ -62,4 +62,4 @@ tests:
                   The targets page of Prometheus (`/targets`) has the error. Start the exporter, or
                   remove the target from `prometheus.yml`.
                 description: "Prometheus has had no metrics from this target for 15 minutes."
-                runbook_url: "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ScrapeFailing.md"
+                runbook_url: "/runbooks/ScrapeFailing"

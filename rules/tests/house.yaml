@@ -27,7 +27,7 @@ tests:
               description: >-
                 The file system found damaged data within the last day. Many systems then stop all writing, although the disk
                 still looks writable.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskErrors.md
+              runbook_url: /runbooks/DiskErrors
       - {alertname: DiskErrors, eval_time: 1h, exp_alerts: []}
       - {alertname: EccNotReported, eval_time: 55m, exp_alerts: []}
       - alertname: EccNotReported
@@ -43,7 +43,7 @@ tests:
               description: >-
                 The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that
                 were corrected nor those that were not.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccNotReported.md
+              runbook_url: /runbooks/EccNotReported
       - {alertname: EccNotReported, eval_time: 2h, exp_alerts: []}
 
   # Two exporters read the UPS in the rack. That on the desk measures its battery, and falls silent later.
@@ -77,7 +77,7 @@ tests:
                   before the battery is empty: `systemctl poweroff`.
                 description: >-
                   The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MainsLost.md
+                runbook_url: /runbooks/MainsLost
       - alertname: MainsLost
         eval_time: 20m
         exp_alerts:
@@ -98,7 +98,7 @@ tests:
               over: "rack: low battery alert cleared"
               action: "Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`."
               description: There is no mains power, and the battery lasts only for a few minutes.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsBatteryLow.md
+              runbook_url: /runbooks/UpsBatteryLow
       - {alertname: UpsSilent, eval_time: 15m, exp_alerts: []}
       - alertname: UpsSilent
         eval_time: 15m30s
@@ -112,7 +112,7 @@ tests:
                 again helps.
               description: >-
                 Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsSilent.md
+              runbook_url: /runbooks/UpsSilent
 
   - name: a worn battery
     interval: 5m
@@ -131,7 +131,7 @@ tests:
                 Order the battery for this model; most can be replaced while the UPS runs. Then start a test:
                 `upscmd rack test.battery.start`.
               description: The UPS has tested its battery and asks for a new one.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsBatteryOld.md
+              runbook_url: /runbooks/UpsBatteryOld
 
   # The router dies, then only the line, then only DNS, then only a website. Each time everything above it fails too.
   - name: one cause gives one alert
@@ -167,7 +167,7 @@ tests:
               action: >-
                 Look at the router's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
               description: Neither the router nor anything outside of the house answers.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/GatewayDown.md
+              runbook_url: /runbooks/GatewayDown
       - alertname: InternetDown
         eval_time: 30m
         exp_alerts:
@@ -179,7 +179,7 @@ tests:
                 Look at the lights of the modem and restart it. If that does not help, ask the provider about an outage.
               description: >-
                 Backups to other places, certificates and updates have to wait, and so do these messages.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/InternetDown.md
+              runbook_url: /runbooks/InternetDown
       - alertname: DnsDown
         eval_time: 50m
         exp_alerts:
@@ -191,7 +191,7 @@ tests:
                 Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.
               description: >-
                 For most programs this is the same as no internet: websites do not open, and images are not pulled.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DnsDown.md
+              runbook_url: /runbooks/DnsDown
       - alertname: WebsiteDown
         eval_time: 75m
         exp_alerts:
@@ -203,7 +203,7 @@ tests:
                 See how it fails: `curl -vk https://cloud.example.org`. An error 502 or 503 comes from the ingress: its pod does not
                 run.
               description: It does not answer, or answers with an error.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/WebsiteDown.md
+              runbook_url: /runbooks/WebsiteDown
       - {alertname: GatewayDown, eval_time: 30m, exp_alerts: []}
       - {alertname: InternetDown, eval_time: 10m, exp_alerts: []}
       - {alertname: DnsDown, eval_time: 30m, exp_alerts: []}
@@ -245,7 +245,7 @@ tests:
                 action: >-
                   See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.
                 description: Certificates are renewed weeks before their end. This one was not.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/WebsiteCertExpiring.md
+                runbook_url: /runbooks/WebsiteCertExpiring
           - exp_labels: {severity: warning, target: mail}
             exp_annotations:
               summary: "mail: certificate ends in less than 2 days, then browsers refuse it. Renew it"

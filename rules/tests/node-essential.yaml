@@ -34,7 +34,7 @@ tests:
                 description: >-
                   Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow.
                   MicroK8s does not refuse to run with swap.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeSwapOn.md
+                runbook_url: /runbooks/NodeSwapOn
       - {alertname: NodeSwapOn, eval_time: 6m30s, exp_alerts: []}
 
   - name: several devices, several hands, or nobody's
@@ -95,7 +95,7 @@ tests:
                 description: >-
                   Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and
                   certificates.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeHostnameMismatch.md
+                runbook_url: /runbooks/NodeHostnameMismatch
           - exp_labels: {severity: warning, job: e, instance: pi-2}
             exp_annotations:
               summary: 'pi-2: hostname "pi-2" becomes "pi-02" after a reboot. Fix /etc/hostname'

@@ -25,14 +25,14 @@ tests:
               over: "odrerir: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
               description: "Swap is off now, but something on this host turns it on at boot."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeSwapWillReturn.md
+              runbook_url: /runbooks/NodeSwapWillReturn
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: pi-3, check: swap_stays_off}
             exp_annotations:
               summary: "pi-3: swap will be on again after a reboot. Disable it first"
               over: "pi-3: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
               description: "Swap is off now, but something on this host turns it on at boot."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeSwapWillReturn.md
+              runbook_url: /runbooks/NodeSwapWillReturn
       - alertname: NodeSwapWillReturn
         eval_time: 4h10m
         exp_alerts:
@@ -42,7 +42,7 @@ tests:
               over: "pi-3: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
               description: "Swap is off now, but something on this host turns it on at boot."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeSwapWillReturn.md
+              runbook_url: /runbooks/NodeSwapWillReturn
 
   - name: two hosts of one card
     interval: 1m
@@ -73,7 +73,7 @@ tests:
               description: >-
                 An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts
                 for one.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeMachineIdDuplicate.md
+              runbook_url: /runbooks/NodeMachineIdDuplicate
 
   - name: what a node boots with
     interval: 1m
@@ -100,7 +100,7 @@ tests:
               action: "Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot."
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeNotConform.md
+              runbook_url: /runbooks/NodeNotConform
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-4, check: kernel_64bit}
             exp_annotations:
               summary: "pi-4: kernel is 32-bit, 64-bit images do not run. Set arm_64bit=1"
@@ -110,7 +110,7 @@ tests:
                 4 KiB. Then reboot.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeNotConform.md
+              runbook_url: /runbooks/NodeNotConform
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-3, check: page_size_expected}
             exp_annotations:
               summary: "pi-3: kernel has an unexpected page size, some images crash. Check kernel= in config.txt"
@@ -120,4 +120,4 @@ tests:
                 4 KiB. Then reboot.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeNotConform.md
+              runbook_url: /runbooks/NodeNotConform

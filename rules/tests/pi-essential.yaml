@@ -32,7 +32,7 @@ tests:
                 description: >-
                   The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD
                   card or resets the board.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiUnderVoltage.md
+                runbook_url: /runbooks/PiUnderVoltage
       - alertname: PiUnderVoltage
         eval_time: 2m
         exp_alerts:
@@ -103,7 +103,7 @@ tests:
                 description: >-
                   The firmware runs the CPU slower than Linux asks for. Everything on this board is slow, and tools such as
                   `top` still show full speed.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiThrottled.md
+                runbook_url: /runbooks/PiThrottled
       - {alertname: PiThrottled, eval_time: 15m, exp_alerts: []}
 
   - name: what else it may say of the cause
@@ -169,7 +169,7 @@ tests:
                 action: "Open the case or point a fan at the board. Then see what uses the CPU: `top`."
                 description: >-
                   The CPU is at its temperature limit and runs as slowly as it can. At 110 °C the board switches itself off.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiTooHot.md
+                runbook_url: /runbooks/PiTooHot
       - alertname: PiTooHot
         eval_time: 2m30s
         exp_alerts:

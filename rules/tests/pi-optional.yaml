@@ -31,7 +31,7 @@ tests:
               description: >-
                 The firmware records that the voltage was too low at least once since boot. The exporter itself has seen no
                 drop.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiUnderVoltageSinceBoot.md
+              runbook_url: /runbooks/PiUnderVoltageSinceBoot
       - {alertname: PiUnderVoltageSinceBoot, eval_time: 15m, exp_alerts: []}
 
   - name: the clock that Linux believes in is not there
@@ -63,7 +63,7 @@ tests:
               action: >-
                 Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
               description: "Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiClockBelowRequested.md
+              runbook_url: /runbooks/PiClockBelowRequested
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2}
             exp_annotations:
               summary: "pi-2: CPU runs at 25 % of the clock speed that Linux asked for. Check heat and power"
@@ -71,7 +71,7 @@ tests:
               action: >-
                 Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
               description: "Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiClockBelowRequested.md
+              runbook_url: /runbooks/PiClockBelowRequested
       - alertname: PiClockBelowRequested
         eval_time: 25m
         exp_alerts:
@@ -82,7 +82,7 @@ tests:
               action: >-
                 Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
               description: "Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiClockBelowRequested.md
+              runbook_url: /runbooks/PiClockBelowRequested
 
   - name: warm for ten minutes
     interval: 1m
@@ -104,7 +104,7 @@ tests:
               over: "odrerir: warm CPU alert cleared"
               action: "Clean the fan and vents, and check that the fan spins."
               description: "The fan of a Pi 5 runs at full speed from 75 °C, so it cannot cool any better than now."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiHot.md
+              runbook_url: /runbooks/PiHot
       - {alertname: PiHot, eval_time: 40m, exp_alerts: []}
 
   - name: the soft limit of a 3B+
@@ -125,7 +125,7 @@ tests:
               over: "pi-3: soft temperature limit alert cleared"
               action: "Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot."
               description: "The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSoftTempLimit.md
+              runbook_url: /runbooks/PiSoftTempLimit
       - {alertname: PiSoftTempLimit, eval_time: 35m, exp_alerts: []}
 
   - name: a fan that stands still, a fan that turns, a fan that was not found at boot
@@ -152,7 +152,7 @@ tests:
               over: "odrerir: fan pwmfan, not spinning alert cleared"
               action: "Look at the fan. If it does not spin, check its plug and whether something blocks it."
               description: "The fan is switched on but has not turned for a minute, and the CPU is getting warmer."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiFanStalled.md
+              runbook_url: /runbooks/PiFanStalled
       - {alertname: PiFanGone, eval_time: 20m, exp_alerts: []}
       - alertname: PiFanGone
         eval_time: 30m
@@ -163,7 +163,7 @@ tests:
               over: "odrerir: missing fan alert cleared"
               action: "Push the plug in until it clicks, then reboot: the fan is only detected at boot."
               description: "This board had a fan within the last day and has now booted without it."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiFanGone.md
+              runbook_url: /runbooks/PiFanGone
 
   - name: less than 4.8 V for ten minutes, and a dip of one
     interval: 1m
@@ -184,7 +184,7 @@ tests:
               action: "Use a shorter cable, or give the USB disks their own power supply."
               description: >-
                 The board has had less than 4.8 V for ten minutes, 5 V is normal. Some boards already slow down at 4.75 V.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSupplyLow.md
+              runbook_url: /runbooks/PiSupplyLow
       - {alertname: PiSupplyLow, eval_time: 50m, exp_alerts: []}
 
   - name: a supply that promises 3 A
@@ -209,7 +209,7 @@ tests:
               description: >-
                 This is what the power supply and the board agreed on at boot. A board that is powered through its pins
                 always shows 3 A.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiPsuWeak.md
+              runbook_url: /runbooks/PiPsuWeak
 
   - name: why it reset, for an hour after boot
     interval: 1m
@@ -240,14 +240,14 @@ tests:
               over: "pi-2: reset alert cleared"
               action: "Check fan, dust and airflow."
               description: "The board's power chip records why it last reset the board."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiResetByPower.md
+              runbook_url: /runbooks/PiResetByPower
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, cause: under_voltage}
             exp_annotations:
               summary: "odrerir: reset by under-voltage. Check cable and power supply"
               over: "odrerir: reset alert cleared"
               action: "Check the cable first, then the power supply, then USB disks."
               description: "The board's power chip records why it last reset the board."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiResetByPower.md
+              runbook_url: /runbooks/PiResetByPower
       - {alertname: PiResetByPower, eval_time: 1h1m, exp_alerts: []}
 
   - name: a cell that is low, one that is well, none at all
@@ -270,7 +270,7 @@ tests:
               over: "odrerir: clock battery alert cleared"
               action: "Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable."
               description: "The battery that keeps the clock running while the board is off is almost empty."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiRtcCellLow.md
+              runbook_url: /runbooks/PiRtcCellLow
 
   - name: a sensor that a kernel update took, one that was never there, one of another role
     interval: 1m
@@ -294,7 +294,7 @@ tests:
               description: >-
                 Without this sensor its alerts cannot fire. After a kernel update the usual cause is the permissions of a
                 device.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSensorLost.md
+              runbook_url: /runbooks/PiSensorLost
 
   - name: a sampler that stands still, and one that does not
     interval: 15s
@@ -318,4 +318,4 @@ tests:
               description: >-
                 The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of
                 date.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiSamplerStale.md
+              runbook_url: /runbooks/PiSamplerStale

@@ -22,7 +22,7 @@ tests:
                   Prometheus has no sample of the last five minutes. Nothing is monitored until it can
                   write to its disk again.
                 runbook_url: >-
-                  https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PrometheusNotStoring.md
+                  /runbooks/PrometheusNotStoring
 
   - name: Prometheus fails to compact its data
     interval: 1m
@@ -45,7 +45,7 @@ tests:
                   Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert
                   can fire.
                 runbook_url: >-
-                  https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PrometheusNotStoring.md
+                  /runbooks/PrometheusNotStoring
       - {alertname: PrometheusNotStoring, eval_time: 4h, exp_alerts: []}
 
   - name: a wrong token is reported, a restart of the receiver is not
@@ -68,4 +68,4 @@ tests:
                   compare the token on both sides: `gjallarhorn-router check`.
                 description: "Alertmanager has failed to deliver by webhook for 15 minutes. It keeps trying."
                 runbook_url: >-
-                  https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AlertmanagerNotSending.md
+                  /runbooks/AlertmanagerNotSending

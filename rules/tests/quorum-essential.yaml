@@ -104,7 +104,7 @@ tests:
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumNoTolerance.md
+              runbook_url: /runbooks/QuorumNoTolerance
       - {alertname: HaStatusLies, eval_time: 11m45s, exp_alerts: []}
       - alertname: HaStatusLies
         eval_time: 12m
@@ -117,7 +117,7 @@ tests:
               description: >-
                 `microk8s status` says "high-availability: yes" as long as three members have the voter role, even if they
                 are down.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaStatusLies.md
+              runbook_url: /runbooks/HaStatusLies
       - {alertname: VoterDown, eval_time: 11m45s, exp_alerts: []}
       - alertname: VoterDown
         eval_time: 12m
@@ -130,7 +130,7 @@ tests:
               description: >-
                 A voter of the cluster's datastore is not responding. If there is a standby, it takes over within half a
                 minute.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterDown.md
+              runbook_url: /runbooks/VoterDown
       - {alertname: QuorumLost, eval_time: 19m, exp_alerts: []}
       - {alertname: HaNotEnabled, eval_time: 19m, exp_alerts: []}
       - {alertname: VoterLagging, eval_time: 19m, exp_alerts: []}
@@ -202,7 +202,7 @@ tests:
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumLost.md
+              runbook_url: /runbooks/QuorumLost
       - {alertname: QuorumLost, eval_time: 14m, exp_alerts: []}
 
   - name: a node that was cut off sees no quorum, the others do
@@ -254,7 +254,7 @@ tests:
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumLost.md
+              runbook_url: /runbooks/QuorumLost
 
   - name: a voter whose disk is full answers as if it were well
     interval: 15s
@@ -329,7 +329,7 @@ tests:
                 other node.
               description: >-
                 This voter answers on the network but does not store anything. It is no help when another voter fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterLagging.md
+              runbook_url: /runbooks/VoterLagging
       - alertname: QuorumNoTolerance
         eval_time: 10m
         exp_alerts:
@@ -342,7 +342,7 @@ tests:
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumNoTolerance.md
+              runbook_url: /runbooks/QuorumNoTolerance
       - {alertname: VoterDown, eval_time: 9m, exp_alerts: []}
       - {alertname: StoreFrozen, eval_time: 9m, exp_alerts: []}
 
@@ -389,7 +389,7 @@ tests:
                 other node.
               description: >-
                 This voter answers on the network but does not store anything. It is no help when another voter fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterLagging.md
+              runbook_url: /runbooks/VoterLagging
 
   - name: a leader is there and nothing is stored
     interval: 15s
@@ -438,7 +438,7 @@ tests:
               action: "Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything."
               description: >-
                 The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreFrozen.md
+              runbook_url: /runbooks/StoreFrozen
 
   - name: a voter that stays behind is named, since only its restart helps
     interval: 15s
@@ -474,7 +474,7 @@ tests:
                 write, most often since its disk was full for a moment.
               description: >-
                 The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreFrozen.md
+              runbook_url: /runbooks/StoreFrozen
       - alertname: QuorumLost
         eval_time: 5m
         exp_alerts:
@@ -486,7 +486,7 @@ tests:
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumLost.md
+              runbook_url: /runbooks/QuorumLost
       - alertname: QuorumNoTolerance
         eval_time: 10m
         exp_alerts:
@@ -499,7 +499,7 @@ tests:
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumNoTolerance.md
+              runbook_url: /runbooks/QuorumNoTolerance
 
   - name: a store that stands still without a leader is told by another name
     interval: 15s
@@ -610,7 +610,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+              runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: mute}
             exp_annotations:
               summary: "mute: HA is off, one failure stops the cluster. Run gjallarhorn-exporter explain quorum"
@@ -620,7 +620,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+              runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: off}
             exp_annotations:
               summary: "off: HA is off, one failure stops the cluster. Enable the ha-cluster addon"
@@ -630,7 +630,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+              runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: small}
             exp_annotations:
               summary: "small: HA is off, one failure stops the cluster. A node has too little memory for dqlite"
@@ -640,7 +640,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+              runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: two}
             exp_annotations:
               summary: "two: HA is off, one failure stops the cluster. It has 2 nodes, add a third"
@@ -650,7 +650,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+              runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: unpromoted}
             exp_annotations:
               summary: "unpromoted: HA is off, one failure stops the cluster. 3 nodes, fewer than 3 voters. See the runbook"
@@ -660,4 +660,4 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+              runbook_url: /runbooks/HaNotEnabled

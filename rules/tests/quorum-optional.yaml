@@ -28,7 +28,7 @@ tests:
                 19001 and the certificate.
               description: >-
                 The leader should replace a failed voter with a standby within half a minute, and has not done so.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterNotPromoted.md
+              runbook_url: /runbooks/VoterNotPromoted
       - {alertname: VoterNotPromoted, eval_time: 15m, exp_alerts: []}
 
   - name: five elections, and two
@@ -51,7 +51,7 @@ tests:
                 Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD
                 cards.
               description: "The cluster keeps losing its leader because it answers too late, most often because of its disk."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/LeaderFlapping.md
+              runbook_url: /runbooks/LeaderFlapping
       - {alertname: LeaderFlapping, eval_time: 35m, exp_alerts: []}
 
   - name: two leaders, for more than half a minute
@@ -79,7 +79,7 @@ tests:
               description: >-
                 Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do,
                 the changes of one get lost.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SplitView.md
+              runbook_url: /runbooks/SplitView
       - {alertname: SplitView, eval_time: 7m, exp_alerts: []}
       - alertname: SplitView
         eval_time: 14m
@@ -92,7 +92,7 @@ tests:
               description: >-
                 Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do,
                 the changes of one get lost.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SplitView.md
+              runbook_url: /runbooks/SplitView
 
   - name: a way that is closed in one direction, and a node that is simply down
     interval: 1m
@@ -117,7 +117,7 @@ tests:
               action: >-
                 On pi-1: `nc -vz pi-2 19001` and `ip route get pi-2`.
               description: "The connection between two members is blocked. The cluster may stop when the leader changes."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PartialPartition.md
+              runbook_url: /runbooks/PartialPartition
 
   - name: another list of members
     interval: 1m
@@ -138,7 +138,7 @@ tests:
               action: >-
                 On pi-2: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
               description: "A voter or standby should have the leader's member list within seconds."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleTableDiffers.md
+              runbook_url: /runbooks/RoleTableDiffers
 
   - name: removed and running, removed and gone, a member
     interval: 1m
@@ -167,7 +167,7 @@ tests:
               action: >-
                 On pi-2: `microk8s leave`.
               description: "The node is running, but the leader does not list it as a member."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RemovedNodeRunning.md
+              runbook_url: /runbooks/RemovedNodeRunning
 
   - name: a member that is only a name
     interval: 1m
@@ -197,7 +197,7 @@ tests:
               description: >-
                 The member list has a spare that never responds: a node that was reinstalled, or switched off without
                 leaving.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/GhostMember.md
+              runbook_url: /runbooks/GhostMember
 
   - name: failure domains that are set, and ones that are not
     interval: 1m
@@ -225,7 +225,7 @@ tests:
                 See which node is in which domain: `gjallarhorn-exporter explain quorum`. Three domains with one voter each
                 survive the loss of one.
               description: "Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DomainNotTolerated.md
+              runbook_url: /runbooks/DomainNotTolerated
 
   - name: certificates that end
     interval: 1m
@@ -247,14 +247,14 @@ tests:
               over: "microk8s: cluster.crt, certificate expiry alert cleared"
               action: "Renew it by hand, as the runbook says: `microk8s refresh-certs` does not do it."
               description: "All nodes have the same certificate, so they all stop talking to each other in the same minute."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertExpiring.md
+              runbook_url: /runbooks/CertExpiring
           - exp_labels: {severity: warning, cluster: microk8s, file: server.crt}
             exp_annotations:
               summary: "microk8s: server.crt has expired, nodes reject each other. See the runbook"
               over: "microk8s: server.crt, certificate expiry alert cleared"
               action: "Renew it on every node: `microk8s refresh-certs -e server.crt`."
               description: "All nodes have the same certificate, so they all stop talking to each other in the same minute."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertExpiring.md
+              runbook_url: /runbooks/CertExpiring
 
   - name: one node with another certificate
     interval: 1m
@@ -278,7 +278,7 @@ tests:
               over: "microk8s: different certificates alert cleared"
               action: "Compare them: `sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt` on each node."
               description: "All nodes of a cluster need the same certificate and key."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertMismatch.md
+              runbook_url: /runbooks/CertMismatch
 
   - name: room for the log, in bytes and in parts
     interval: 1m
@@ -309,7 +309,7 @@ tests:
                 prune --all`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreDiskLow.md
+              runbook_url: /runbooks/StoreDiskLow
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite}
             exp_annotations:
               summary: "pi-2: 3.725GiB left on the datastore's disk, this voter fails when it is full. Free up space"
@@ -319,7 +319,7 @@ tests:
                 prune --all`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreDiskLow.md
+              runbook_url: /runbooks/StoreDiskLow
 
   - name: corrupt files and holes
     interval: 1m
@@ -346,7 +346,7 @@ tests:
                 files.
               description: >-
                 dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreCorrupt.md
+              runbook_url: /runbooks/StoreCorrupt
       - {alertname: StoreGap, eval_time: 4m, exp_alerts: []}
       - alertname: StoreGap
         eval_time: 6m
@@ -359,7 +359,7 @@ tests:
                 Do not restart this node now. When the other voters are up, let it leave the cluster and join again
                 (runbook).
               description: "Log entries are missing on the disk of this node."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreGap.md
+              runbook_url: /runbooks/StoreGap
 
   - name: who a node says it is
     interval: 1m
@@ -387,7 +387,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/IdentityBroken.md
+              runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite, check: address_resolvable}
             exp_annotations:
               summary: "pi-2: its cluster name has no IP address, other nodes cannot reach it. Check DNS"
@@ -396,7 +396,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/IdentityBroken.md
+              runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-4, cluster: microk8s, backend: dqlite, check: cluster_yaml_fresh}
             exp_annotations:
               summary: "pi-4: member list is out of date. Run gjallarhorn-exporter explain quorum"
@@ -405,7 +405,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/IdentityBroken.md
+              runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-3, cluster: microk8s, backend: dqlite, check: in_table}
             exp_annotations:
               summary: "pi-3: not in the leader's member list. Run gjallarhorn-exporter explain quorum"
@@ -414,7 +414,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/IdentityBroken.md
+              runbook_url: /runbooks/IdentityBroken
 
   - name: asynchronous disk requests
     interval: 1m
@@ -440,7 +440,7 @@ tests:
                 Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into
                 `/etc/sysctl.d/60-aio.conf`.
               description: "Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AioExhausted.md
+              runbook_url: /runbooks/AioExhausted
 
   - name: dqlite at a full core on one of two nodes
     interval: 1m
@@ -463,4 +463,4 @@ tests:
               action: >-
                 On pi-1: `iostat -x 5 3` and `free -m`. Then check the cluster: `gjallarhorn-exporter explain quorum`.
               description: "The datastore is permanently busy. Its voters answer late, which leads to leader elections."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DqliteCpuHigh.md
+              runbook_url: /runbooks/DqliteCpuHigh

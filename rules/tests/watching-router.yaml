@@ -23,7 +23,7 @@ tests:
               description: >-
                 Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back. This mail
                 was sent by Alertmanager itself.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDown.md
+              runbook_url: /runbooks/RouterDown
       - {alertname: RouterDown, eval_time: 8m, exp_alerts: []}
 
   - name: a router that is not scraped is a warning, its alerts still arrive
@@ -42,7 +42,7 @@ tests:
               over: "prometheus: missing router job alert cleared"
               action: "Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-router`."
               description: "Alerts may still be delivered, but Prometheus does not monitor the router that delivers them."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDown.md
+              runbook_url: /runbooks/RouterDown
 
   - name: a message that waits for more than two minutes, a minute long; at exactly two minutes nothing is told
     interval: 15s
@@ -63,7 +63,7 @@ tests:
               action: "See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`."
               description: >-
                 The router cannot deliver to discord at the moment. It keeps retrying and marks the message as late.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterOldestUndelivered.md
+              runbook_url: /runbooks/RouterOldestUndelivered
       - {alertname: RouterOldestUndelivered, eval_time: 7m, exp_alerts: []}
 
   - name: a target that was stopped
@@ -88,7 +88,7 @@ tests:
               description: >-
                 discord rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is
                 wrong. No alert gets there until this is fixed.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterTargetDown.md
+              runbook_url: /runbooks/RouterTargetDown
 
   - name: a journal that cannot be written for a minute
     interval: 15s
@@ -109,7 +109,7 @@ tests:
               description: >-
                 Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the
                 router until the disk works.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterJournalDown.md
+              runbook_url: /runbooks/RouterJournalDown
       - {alertname: RouterJournalDown, eval_time: 6m30s, exp_alerts: []}
 
   - name: what was given up is told at once, for an hour; a restart counts anew and tells nothing
@@ -132,7 +132,7 @@ tests:
                 action: "Read the messages and the reason: `gjallarhorn-router explain`."
                 description: >-
                   The target rejected the message for good, or could not be reached for a whole day. Nobody was notified.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDeadLetters.md
+                runbook_url: /runbooks/RouterDeadLetters
       - alertname: RouterDeadLetters
         eval_time: 2m30s
         exp_alerts:

@@ -27,7 +27,7 @@ tests:
                 Check whether the host is up: `ping odin`. If it is, run there: `systemctl status gjallarhorn-exporter`.
               description: >-
                 Prometheus has had no answer for ten minutes. The host is down or cut off, or its exporter has stopped.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ExporterDown.md
+              runbook_url: /runbooks/ExporterDown
       - {alertname: ExporterDown, eval_time: 14m, exp_alerts: []}
 
   - name: no exporter at all fires too, which no value of up could show
@@ -46,7 +46,7 @@ tests:
               over: "prometheus: missing exporter job alert cleared"
               action: "Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`."
               description: No alert about pools, boards or the cluster can fire.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ExporterDown.md
+              runbook_url: /runbooks/ExporterDown
 
   - name: a role that is gone fires after ten minutes; one that was never there does not
     interval: 15s
@@ -78,7 +78,7 @@ tests:
                 Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
               description: >-
                 This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleMissing.md
+              runbook_url: /runbooks/RoleMissing
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, role: quorum}
             exp_annotations:
               summary: "pi-2: nothing found for the quorum role any more. Run gjallarhorn-exporter discover"
@@ -87,7 +87,7 @@ tests:
               description: >-
                 The exporter monitored this on the host before and does not find it now. It was removed, or a container does
                 not see the host's files.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleMissing.md
+              runbook_url: /runbooks/RoleMissing
 
   - name: a call that hangs is one alert for all its pools, and outlives a restart of the exporter
     interval: 15s
@@ -115,7 +115,7 @@ tests:
               description: >-
                 A call from the exporter to ZFS does not return (pool_stats). Most often a disk or controller neither answers
                 nor reports an error.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceBlocked.md
+              runbook_url: /runbooks/SourceBlocked
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, role: pi, source: gencmd}
             exp_annotations:
               summary: "pi-2: reading pi gencmd has hung for 2m 15s, its alerts may not fire. Check dmesg -T"
@@ -124,7 +124,7 @@ tests:
               description: >-
                 A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and
                 alerts that need them cannot fire.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceBlocked.md
+              runbook_url: /runbooks/SourceBlocked
     promql_expr_test:
       - expr: count(ALERTS{alertname="SourceBlocked",alertstate="firing",instance="odin"})
         eval_time: 5m30s
@@ -167,7 +167,7 @@ tests:
                 action: "See the reason: `gjallarhorn-exporter explain zfs`."
                 description: >-
                   The exporter cannot read pool_stats. Old metrics are dropped, and alerts that need them cannot fire.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceStale.md
+                runbook_url: /runbooks/SourceStale
 
   - name: never read since the start is told, a role that was never here is not, a slow round has its time
     interval: 15s
@@ -222,7 +222,7 @@ tests:
               over: "pi-3: pi tag, missing data alert cleared"
               action: "See the reason: `gjallarhorn-exporter explain pi`."
               description: "The exporter cannot read tag. Old metrics are dropped, and alerts that need them cannot fire."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceStale.md
+              runbook_url: /runbooks/SourceStale
 
   - name: an absent source of ZFS is missed
     interval: 15s
@@ -259,7 +259,7 @@ tests:
               description: >-
                 The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after
                 a kernel crash it would hang.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceLost.md
+              runbook_url: /runbooks/SourceLost
 
   - name: rules that cannot be evaluated are told, other people's are not
     interval: 15s
@@ -282,7 +282,7 @@ tests:
               action: "Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`."
               description: >-
                 Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RulesFailing.md
+              runbook_url: /runbooks/RulesFailing
 
   - name: the heartbeat is always on
     interval: 15s
@@ -296,4 +296,4 @@ tests:
               over: "prometheus: heartbeat lost, always-on alert cleared"
               action: "Nothing to do. If it stops, check Prometheus and Alertmanager."
               description: "A test alert that always fires. If it no longer arrives, real alerts do not arrive either."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/Watchdog.md
+              runbook_url: /runbooks/Watchdog

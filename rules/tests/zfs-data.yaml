@@ -26,7 +26,7 @@ tests:
                 description: >-
                   ZFS found data on tank that it could not repair from any copy. Reading it returns an error. All other data
                   is fine.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDataErrors.md
+                runbook_url: /runbooks/ZfsDataErrors
       - alertname: ZfsDataErrors
         eval_time: 2m
         exp_alerts:
@@ -81,7 +81,7 @@ tests:
                   Disk ata-WDC_WD40EFRX_WD-WCC7K0AB1234 (mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234) has had read, write or
                   checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other
                   disks.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDeviceErrors.md
+                runbook_url: /runbooks/ZfsDeviceErrors
     promql_expr_test:
       # Cleared (or imported anew) at 6m15s: the counters start from 0 and nothing is left to tell ten minutes later.
       - expr: count(ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"})
@@ -130,4 +130,4 @@ tests:
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared.
                 ZFS repaired what it could from the other disks.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDeviceErrors.md
+              runbook_url: /runbooks/ZfsDeviceErrors

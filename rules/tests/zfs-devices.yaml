@@ -33,7 +33,7 @@ tests:
               description: >-
                 Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) answered 2 requests only after more than 30 seconds
                 within the last hour. One slow disk slows down the whole pool.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDiskSlow.md
+              runbook_url: /runbooks/ZfsDiskSlow
       - {alertname: ZfsDiskSlow, eval_time: 1h25m, exp_alerts: []}
 
   - name: a dead spare is told, a dead cache too; a spare at work and one that is ready are not
@@ -66,14 +66,14 @@ tests:
               over: "odin: spare disk …0009 of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
               description: "When the next disk of tank fails, nothing takes its place."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsSpareFailed.md
+              runbook_url: /runbooks/ZfsSpareFailed
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: loki, pool: tank, vdev: nvme0n1, class: cache, disk: nvme0n1}
             exp_annotations:
               summary: "loki: cache disk nvme0n1 of pool tank failed. Replace it"
               over: "loki: cache disk nvme0n1 of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
               description: "The data of tank is safe, reading it may be slower."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsSpareFailed.md
+              runbook_url: /runbooks/ZfsSpareFailed
 
   - name: a resilver that copies nothing for three hours is told; one that moves now and then is not
     interval: 1m
@@ -104,4 +104,4 @@ tests:
                 Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v tank 5`.
               description: >-
                 Until the resilver has finished, tank can lose fewer disks than it was built for.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsResilverStalled.md
+              runbook_url: /runbooks/ZfsResilverStalled

@@ -42,7 +42,7 @@ tests:
               description: >-
                 Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to
                 the pool hang. Data already on disk is safe.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolSuspended.md
+              runbook_url: /runbooks/ZfsPoolSuspended
       - alertname: ZfsPoolSuspended
         eval_time: 6m15s
         exp_alerts: []
@@ -66,7 +66,7 @@ tests:
               description: >-
                 Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to
                 the pool hang. Data already on disk is safe.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolSuspended.md
+              runbook_url: /runbooks/ZfsPoolSuspended
 
   - name: one disk, and it is its own vdev
     interval: 15s
@@ -89,7 +89,7 @@ tests:
               description: >-
                 Too many disks of usb failed at once. ZFS holds all writes until they are back, and programs that write to
                 the pool hang. Data already on disk is safe.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolSuspended.md
+              runbook_url: /runbooks/ZfsPoolSuspended
 
   - name: silence is not good news, an hour long; the first word after it counts at once
     interval: 1m
@@ -137,7 +137,7 @@ tests:
               description: >-
                 tank has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are
                 back.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolUnavailable.md
+              runbook_url: /runbooks/ZfsPoolUnavailable
       # The word changes and the alert stays the same one: its labels do not carry it.
       - {alertname: ZfsPoolUnavailable, eval_time: 2m15s, exp_alerts: *shut}
       - {alertname: ZfsPoolUnavailable, eval_time: 4m, exp_alerts: []}
@@ -178,7 +178,7 @@ tests:
               description: >-
                 broken has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks
                 are back.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolUnavailable.md
+              runbook_url: /runbooks/ZfsPoolUnavailable
 
   - name: a write that is stuck for a minute is slow, for two it is told; at exactly 60 s nothing is
     interval: 15s
@@ -204,7 +204,7 @@ tests:
               description: >-
                 The disks of tank neither answer nor report an error, so `zpool status` still says ONLINE. Programs that
                 write to the pool hang.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolStalled.md
+              runbook_url: /runbooks/ZfsPoolStalled
       - {alertname: ZfsPoolStalled, eval_time: 4m30s, exp_alerts: []}
 
   - name: a pool is missing only when the exporter looked and did not find it, for five minutes
@@ -230,7 +230,7 @@ tests:
               action: "See which pools can be imported: `zpool import`. Then run `zpool import tank`."
               description: >-
                 tank was here before the last boot, or is named in the exporter's configuration, and is not imported now.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolMissing.md
+              runbook_url: /runbooks/ZfsPoolMissing
       - {alertname: ZfsPoolMissing, eval_time: 16m, exp_alerts: []}
 
   - name: a restart of the exporter neither hides a missing pool nor makes one
@@ -269,7 +269,7 @@ tests:
               action: >-
                 If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.
               description: "my old pool was in use and is not any more. It is no longer watched, and not missed after a reboot."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolRemoved.md
+              runbook_url: /runbooks/ZfsPoolRemoved
       - {alertname: ZfsPoolRemoved, eval_time: 1h11m, exp_alerts: []}
 
   - name: a name with a space is put in quotes where it can be copied
@@ -288,4 +288,4 @@ tests:
               action: "See which pools can be imported: `zpool import`. Then run `zpool import 'my old pool'`."
               description: >-
                 my old pool was here before the last boot, or is named in the exporter's configuration, and is not imported now.
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolMissing.md
+              runbook_url: /runbooks/ZfsPoolMissing

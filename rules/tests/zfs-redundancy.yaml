@@ -33,7 +33,7 @@ tests:
                 over: "odin: pool tank, DEGRADED alert cleared"
                 action: "See which disk failed and why: `zpool status tank`. Replace it: `zpool replace tank OLD NEW`."
                 description: "tank still serves all its data, but with fewer disks than it was built with."
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolDegraded.md
+                runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsPoolDegraded
         eval_time: 4m
         exp_alerts:
@@ -54,7 +54,7 @@ tests:
                   running, let it finish.
                 description: >-
                   One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost.
-                runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsRedundancyExhausted.md
+                runbook_url: /runbooks/ZfsRedundancyExhausted
       - {alertname: ZfsRedundancyExhausted, eval_time: 6m30s, exp_alerts: []}
 
   - name: what is going on is said, copying by a spare apart from a resilver
@@ -250,7 +250,7 @@ tests:
                 See which disk failed and why: `zpool status 'a b"} or up{x="'`. Replace it: `zpool replace 'a b"} or up{x="' OLD
                 NEW`.
               description: 'a b"} or up{x=" still serves all its data, but with fewer disks than it was built with.'
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolDegraded.md
+              runbook_url: /runbooks/ZfsPoolDegraded
 
   - name: a disk that is back is resilvered, and the pool says ONLINE; the time left has a unit that fits
     interval: 15s

@@ -30,7 +30,7 @@ tests:
                 Start one: `zpool scrub tank`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat
                 /etc/cron.d/zfsutils-linux`.
               description: "A scrub reads all data and repairs silent corruption while there is still a good copy."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsScrubOverdue.md
+              runbook_url: /runbooks/ZfsScrubOverdue
 
   - name: a scrub under way ends it, a paused one does not, a resilver is no scrub
     interval: 1m
@@ -114,7 +114,7 @@ tests:
               over: "odin: pool tank, 90 % full alert cleared"
               action: "See what takes up the space: `zfs list -o space -r tank`. Delete the oldest snapshots first."
               description: "ZFS slows down above 90 %, and writes fail when the pool is full."
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolCapacity.md
+              runbook_url: /runbooks/ZfsPoolCapacity
     promql_expr_test:
       - expr: count(ALERTS{alertname="ZfsPoolCapacity",alertstate="firing"})
         eval_time: 52m
@@ -143,7 +143,7 @@ tests:
                 See what takes up the space: `zfs list -o space -r tank`. Delete snapshots, or files that you can recreate.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolFull.md
+              runbook_url: /runbooks/ZfsPoolFull
     promql_expr_test:
       - expr: count(ALERTS{alertname="ZfsPoolFull",alertstate="firing"})
         eval_time: 32m
@@ -196,7 +196,7 @@ tests:
                 See what takes up the space: `zfs list -o space -r small`. Delete snapshots, or files that you can recreate.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
-              runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolFull.md
+              runbook_url: /runbooks/ZfsPoolFull
 
   # A raidz2 of six: a third of the raw space is parity.
   - name: what can still be written decides, and only a pool that will be full in 12 hours is critical

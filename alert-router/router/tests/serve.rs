@@ -65,7 +65,7 @@ impl Router {
     /// Ends it as systemd does.
     fn end(&mut self) {
         if let Some((mut child, _)) = self.running.take() {
-            let told = Command::new("kill").arg(child.id().to_string()).status().expect("runs");
+            let told = Command::new("sh").args(["-c", &format!("kill {}", child.id())]).status().expect("runs");
             assert!(told.success() && child.wait().expect("ends").success());
         }
     }
@@ -337,7 +337,7 @@ fn runbooks_are_served_and_messages_lead_there() {
     let (status, page) = router.ask("GET", "/runbooks/HaNotEnabled", "");
     assert!(status == 200 && page.contains("<td>") && page.contains("href=\"/runbooks/QuorumLost\""), "{page}");
     assert_eq!(router.ask("GET", "/runbooks/../router.yaml", "").0, 404);
-    let url = "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolDegraded.md";
+    let url = "/runbooks/ZfsPoolDegraded";
     let alert = webhook("Tank").replace("\"summary\"", &format!("\"runbook_url\": \"{url}\", \"summary\""));
     assert_eq!(router.ask("POST", "/v1/alertmanager", &alert).0, 200);
     router.until("/preview", "http://pi.lan:19193/runbooks/ZfsPoolDegraded");

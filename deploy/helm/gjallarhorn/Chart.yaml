@@ -5,6 +5,4 @@ type: application
 version: 0.2.0
 appVersion: 0.2.0
 kubeVersion: ">=1.31.0-0"
-home: https://github.com/gjallarhorn/gjallarhorn
-sources: [https://github.com/gjallarhorn/gjallarhorn]
 keywords: [prometheus, alertmanager, discord, zfs, raspberry-pi, microk8s, backup]

@@ -3,7 +3,8 @@
 discordSecret: ""
 
 image:
-  registry: ghcr.io/gjallarhorn
+  # The images of `make package` have this name after they were imported on a node. To pull them, name your registry.
+  registry: localhost/gjallarhorn
   # The version of the chart by default.
   tag: ""
   pullPolicy: IfNotPresent
@@ -41,7 +42,7 @@ quorum:
     limits: {memory: 64Mi}
 
 # Metrics about backups. `config` is the section `backup` of exporter.yaml:
-# https://github.com/gjallarhorn/gjallarhorn/blob/main/exporters/backup/README.md
+# exporters/backup/README.md in the sources
 backup:
   enabled: false
   config: {}
@@ -79,7 +80,7 @@ router:
     requests: {cpu: 10m, memory: 32Mi}
     limits: {memory: 128Mi}
 
-# TLS and a password for the pages of all programs: https://github.com/gjallarhorn/gjallarhorn/blob/main/docs/kubernetes.md#tls-and-passwords
+# TLS and a password for the pages of all programs: docs/kubernetes.md#tls-and-passwords in the sources
 web:
   # A Secret with web.yaml and the files that it names, and with ca.crt, username, password and credentials for Prometheus and the exporters.
   secret: ""

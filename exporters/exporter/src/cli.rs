@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Parser, Subcommand};
+use gjallarhorn_release::{Destination, VERSION};
 use gjallarhorn_service::config::config_file;
 use gjallarhorn_service::log;
 
@@ -39,7 +40,7 @@ run: that of the job.";
 
 /// Prometheus exporter for ZFS pools, Raspberry Pis, hosts, backups and the quorum of MicroK8s.
 #[derive(Debug, Parser)]
-#[command(name = "gjallarhorn-exporter", version = env!("GJALLARHORN_VERSION"), after_help = EXAMPLES)]
+#[command(name = "gjallarhorn-exporter", version = VERSION, after_help = EXAMPLES)]
 pub(crate) struct Cli {
     #[command(subcommand)]
     pub(crate) verb: Option<Verb>,
@@ -159,6 +160,10 @@ pub(crate) enum Verb {
     Setup(SetupFlags),
     /// Run a backup job and record how it ended, for a backup that leaves no trace of its own
     Run(job::Job),
+    /// Write the alert rules for Prometheus to a folder
+    Rules(Destination),
+    /// Write the dashboards for Grafana to a folder
+    Dashboards(Destination),
     /// Print the completion script of a shell
     Completions {
         /// The shell

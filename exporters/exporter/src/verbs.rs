@@ -47,6 +47,8 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         Verb::SafeToStop { node, wait } => safe_to_stop::run(&options, paths, &node, wait),
         Verb::Run(job) => run::run(&options, &job),
         Verb::Setup(flags) => setup::run(&options, paths, &flags),
+        Verb::Rules(to) => to.write_rules().and_then(|text| print(&text)).map(|()| ExitCode::SUCCESS),
+        Verb::Dashboards(to) => to.write_dashboards().and_then(|text| print(&text)).map(|()| ExitCode::SUCCESS),
         Verb::Completions { shell } => manual::completions(shell),
         Verb::Man => manual::page(),
     };

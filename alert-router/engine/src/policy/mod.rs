@@ -54,6 +54,7 @@ pub struct Policy {
     /// least ten minutes.
     pub watchdog_after: Option<Duration>,
     /// Where the router serves the runbooks of this project, for links in messages. Without it they lead to the repository.
+    /// The name of a runbook replaces `{}`, or else is appended as a part of the path.
     pub runbooks_url: Option<String>,
     /// Links to act on an alert.
     pub action_links: Option<ActionLinks>,

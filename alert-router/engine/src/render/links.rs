@@ -7,8 +7,10 @@ use crate::policy::{Action, Policy};
 use crate::state::{Group, OWN_SOURCE, TrackedAlert};
 use crate::webhook::Labels;
 
-/// Where the runbooks of this project are, as the alert rules name them.
-const RUNBOOKS: &str = "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/";
+/// How the alert rules name a runbook of this project: by its path on the router.
+const RUNBOOKS: &str = "/runbooks/";
+/// How the rules of 0.1.0 name one. This address is not ours, so it never becomes a link.
+const OLD_RUNBOOKS: &str = "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/";
 /// The longest URL, in bytes. This is the limit of a Discord button.
 const MAX_URL: usize = 512;
 
@@ -50,20 +52,26 @@ fn action_links(id: &GroupId, group: &Group, policy: &Policy) -> Vec<Link> {
 }
 
 /// The link to the runbook of an alert.
-pub(super) fn runbook(alert: &TrackedAlert, policy: &Policy) -> Option<Link> {
+fn runbook(alert: &TrackedAlert, policy: &Policy) -> Option<Link> {
+    link("Runbook", &runbook_url(alert, policy)?)
+}
+
+/// The URL of the runbook of an alert. If the policy has no URL for the runbooks of this project, it is a path on the router.
+pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<String> {
     let url = annotated(alert, ["runbook_url", "runbook"])?;
-    let own = own_runbook(url, policy.runbooks_url.as_deref());
-    link("Runbook", own.as_deref().unwrap_or(url))
+    let Some(file) = url.strip_prefix(RUNBOOKS).or_else(|| url.strip_prefix(OLD_RUNBOOKS)) else {
+        return link("Runbook", url).map(|link| link.url);
+    };
+    let name = file.trim_end_matches(".md");
+    name.bytes().all(|byte| byte.is_ascii_alphanumeric()).then(|| match &policy.runbooks_url {
+        Some(pattern) if pattern.contains("{}") => pattern.replace("{}", name),
+        Some(folder) => format!("{folder}/{name}"),
+        None => format!("{RUNBOOKS}{name}"),
+    })
 }
 
 fn annotated<'a>(alert: &'a TrackedAlert, names: [&str; 2]) -> Option<&'a str> {
     names.iter().find_map(|name| alert.annotations.get(name))
-}
-
-/// The URL at which the router itself serves a runbook of this project.
-fn own_runbook(url: &str, runbooks_url: Option<&str>) -> Option<String> {
-    let name = url.strip_prefix(RUNBOOKS)?.strip_suffix(".md")?;
-    Some(format!("{}/{name}", runbooks_url?))
 }
 
 /// A link; `None` if the URL is missing, too long or not safe.
@@ -116,6 +124,23 @@ fn percent_encode(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_runbook_of_this_project_is_linked_only_where_it_is_known_to_be() {
+        let linked = |url: &str, runbooks_url: Option<&str>| {
+            let annotations = Labels::from([("runbook_url".to_owned(), url.to_owned())]);
+            let alert = TrackedAlert::new(&crate::Alert { annotations, ..Default::default() }, Default::default(), 1);
+            runbook(&alert, &Policy { runbooks_url: runbooks_url.map(str::to_owned), ..Policy::default() })
+                .map(|link| link.url)
+        };
+        for url in ["/runbooks/A", &format!("{OLD_RUNBOOKS}A.md")] {
+            assert_eq!(linked(url, None), None);
+            assert_eq!(linked(url, Some("http://pi.lan/runbooks")).unwrap(), "http://pi.lan/runbooks/A");
+            assert_eq!(linked(url, Some("https://git.example/{}.md")).unwrap(), "https://git.example/A.md");
+        }
+        assert_eq!(linked("/runbooks/../act", Some("http://pi.lan/runbooks")), None);
+        assert_eq!(linked("https://wiki.home/runbooks/A.md", None).unwrap(), "https://wiki.home/runbooks/A.md");
+    }
 
     #[test]
     fn only_safe_http_urls_become_links() {

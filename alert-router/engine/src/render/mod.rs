@@ -92,7 +92,7 @@ pub struct FiringGroup {
     pub since: Timestamp,
     /// The first thing to do about its most severe alert, as plain text with commands in backticks.
     pub action: Option<String>,
-    /// The runbook of that alert.
+    /// The runbook of that alert: a URL, or a path on the router.
     pub runbook_url: Option<String>,
     /// Until when its messages are held back, because a person works on the host.
     pub maintenance_until: Option<Timestamp>,
@@ -120,7 +120,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 line: line::with_mark(line::group_mark(group), &describe::group_text(group)),
                 since: group.started_at(),
                 action: alert.and_then(content::action),
-                runbook_url: alert.and_then(|alert| links::runbook(alert, policy)).map(|link| link.url),
+                runbook_url: alert.and_then(|alert| links::runbook_url(alert, policy)),
                 maintenance_until: group.maintenance_until,
                 episode: group.episode,
                 acknowledged: group.is_acknowledged(),

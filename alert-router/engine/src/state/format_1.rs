@@ -76,6 +76,13 @@ const KINDS: Names = &[
 struct Head {
     /// When each target last accepted a message.
     told: BTreeMap<TargetName, Timestamp>,
+    senders: BTreeMap<String, Expected>,
+}
+
+/// When a sender last sent a webhook, or since when its first one is expected.
+#[derive(Deserialize)]
+struct Expected {
+    at: Timestamp,
 }
 
 #[derive(Deserialize)]
@@ -132,6 +139,9 @@ pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
     for (name, OldSender { heard, watchdog, silent }) in old.sources {
         let watchdogs = Vec::from_iter(watchdog);
         state.senders.insert(name, SenderState { last_webhook_at: heard, watchdogs, silent, receivers: Vec::new() });
+    }
+    for (name, Expected { at }) in head.senders {
+        state.senders.entry(name).or_default().last_webhook_at = at;
     }
     Ok(state)
 }

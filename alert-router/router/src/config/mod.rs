@@ -148,7 +148,11 @@ pub fn policy(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
         forget_after: timing.forget_after.get(),
         silent_after: senders(config),
         watchdog_after: timing.watchdog_after.map(|span| span.get()),
-        runbooks_url: config.external_url.as_ref().map(|url| format!("{}/runbooks", url.trim_end_matches('/'))),
+        runbooks_url: config
+            .external_url
+            .as_ref()
+            .map(|url| format!("{}/runbooks", url.trim_end_matches('/')))
+            .or_else(|| gjallarhorn_release::published("rules/runbooks/{}.md")),
         action_links: None,
         zone,
         bounds: Bounds::default(),

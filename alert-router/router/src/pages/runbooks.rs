@@ -2,15 +2,13 @@
 
 use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
-use pulldown_cmark::{CowStr, Event, Options, Parser, Tag, html};
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
 use super::{answer, escape, frame};
 
 const PATH: &str = "/runbooks";
 /// A display on the wall shows alerts again after five minutes.
 pub const BACK: &str = "300;url=/wall";
-/// Other documents are only in the repository.
-const REPOSITORY: &str = "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/";
 
 static RUNBOOKS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/runbooks");
 
@@ -51,24 +49,32 @@ fn runbook(name: &str, refresh: Option<&str>) -> Answer {
         let text = format!("no runbook {}; {PATH} lists all\n", escape(name));
         return Answer::text(404, text);
     };
-    let events = Parser::new_ext(text, Options::ENABLE_TABLES).map(|event| match event {
-        Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
-            Event::Start(Tag::Link { link_type, dest_url: link(dest_url), title, id })
+    answer(frame(name, PATH, refresh, &format!("<article>{}</article>", to_html(text, gjallarhorn_release::published))))
+}
+
+/// A link to another document of the project becomes text, unless `published` has a URL for it.
+fn to_html(markdown: &str, published: fn(&str) -> Option<String>) -> String {
+    let mut unpublished = None;
+    let events = Parser::new_ext(markdown, Options::ENABLE_TABLES).filter_map(|event| match event {
+        Event::Start(Tag::Link { link_type, dest_url, title, id }) if !dest_url.contains("://") => {
+            let file = source_path(&dest_url);
+            let url = path(dest_url.trim_end_matches(".md")).or_else(|| published(&file));
+            unpublished = url.is_none().then_some(file);
+            Some(Event::Start(Tag::Link { link_type, dest_url: url?.into(), title, id }))
         }
-        other => other,
+        Event::End(TagEnd::Link) => {
+            Some(unpublished.take().map_or(event, |file| Event::Text(format!(" ({file} in the sources)").into())))
+        }
+        other => Some(other),
     });
     let mut body = String::new();
     html::push_html(&mut body, events);
-    answer(frame(name, PATH, refresh, &format!("<article>{body}</article>")))
+    body
 }
 
-/// A link between two runbooks stays here.
-fn link(url: CowStr<'_>) -> CowStr<'_> {
-    match url.strip_suffix(".md") {
-        Some(name) if !name.contains('/') => format!("{PATH}/{name}").into(),
-        _ if url.contains("://") => url,
-        _ => format!("{REPOSITORY}{url}").into(),
-    }
+/// The path in the sources of what a runbook links to.
+fn source_path(link: &str) -> String {
+    format!("rules/runbooks/{link}").replace("runbooks/../", "").replace("rules/../", "")
 }
 
 #[cfg(test)]
@@ -85,8 +91,10 @@ mod tests {
 
     #[test]
     fn links_lead_to_the_other_runbook_or_to_the_repository() {
-        assert_eq!(&*link("NodeSwapOn.md".into()), "/runbooks/NodeSwapOn");
-        assert_eq!(&*link("../../docs/restore.md".into()), format!("{REPOSITORY}../../docs/restore.md"));
-        assert_eq!(&*link("https://openzfs.org/a.md".into()), "https://openzfs.org/a.md");
+        let text = "[a](NodeSwapOn.md) [b](../../docs/restore.md) [c](https://openzfs.org/a.md)";
+        let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (docs/restore.md in the sources) <a href="https://openzfs.org/a.md">c</a>"#;
+        assert_eq!(to_html(text, |_| None), format!("<p>{links}</p>\n"));
+        let page = to_html(text, |path| Some(format!("https://git.example/{path}")));
+        assert!(page.contains(r#" <a href="https://git.example/docs/restore.md">b</a> "#), "{page}");
     }
 }

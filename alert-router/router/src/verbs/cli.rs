@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
+use gjallarhorn_release::{Destination, VERSION};
 use gjallarhorn_service::log;
 
 const EXAMPLES: &str = "\
@@ -31,7 +32,7 @@ Exit codes: 0 done, 1 something failed, 2 wrong flags or a bad configuration fil
 
 /// Receives alerts from Alertmanager and sends them to Discord, by mail and to ntfy, without losing one.
 #[derive(Debug, Parser)]
-#[command(name = "gjallarhorn-router", version = env!("GJALLARHORN_VERSION"), after_help = EXAMPLES, max_term_width = 100)]
+#[command(name = "gjallarhorn-router", version = VERSION, after_help = EXAMPLES, max_term_width = 100)]
 pub struct Cli {
     /// What to do.
     #[command(subcommand)]
@@ -128,6 +129,10 @@ pub enum Verb {
         #[arg(value_name = "TARGET")]
         targets: Vec<String>,
     },
+    /// Write the alert rules for Prometheus to a folder
+    Rules(Destination),
+    /// Write the dashboards for Grafana to a folder
+    Dashboards(Destination),
     /// Print the completions for a shell
     #[command(hide = true)]
     Completions {

@@ -40,9 +40,19 @@ pub fn run(mut cli: Cli) -> ExitCode {
         Verb::Maintenance { host, time } => maintenance::run(&cli.options, &host, &time),
         Verb::Render { fixture, target, source } => render::run(&fixture, target, &source),
         Verb::SendTest { targets } => send_test::run(&cli.options, &targets),
+        Verb::Rules(to) => report(to.write_rules()),
+        Verb::Dashboards(to) => report(to.write_dashboards()),
         Verb::Completions { shell } => completions(shell),
         Verb::Man => man_page(),
     }
+}
+
+fn report(outcome: anyhow::Result<String>) -> ExitCode {
+    match &outcome {
+        Ok(text) => print(text),
+        Err(error) => complain(error.as_ref()),
+    }
+    if outcome.is_ok() { ExitCode::SUCCESS } else { FAILED.into() }
 }
 
 /// Reads the configuration. `None` if it is invalid, after printing why.

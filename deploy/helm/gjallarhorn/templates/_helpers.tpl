@@ -20,14 +20,17 @@ app.kubernetes.io/component: {{ .component }}
 {{- if contains "gjallarhorn" .root.Release.Name }}{{ .root.Release.Name }}{{ else }}{{ .root.Release.Name }}-gjallarhorn{{ end }}-{{ .component }}
 {{- end }}
 
+{{/* `helm upgrade --reuse-values` keeps the default registry of 0.1.0. It is not ours, so nothing is ever pulled from it. */}}
 {{- define "gjallarhorn.image" -}}
-{{ .root.Values.image.registry }}/{{ .program }}:{{ .root.Values.image.tag | default .root.Chart.AppVersion }}
+{{- $image := .root.Values.image }}
+{{- $old := eq $image.registry "ghcr.io/gjallarhorn" -}}
+image: {{ if and $old (not $image.tag) }}localhost/gjallarhorn{{ else }}{{ $image.registry }}{{ end }}/{{ .program }}:{{ $image.tag | default .root.Chart.AppVersion }}
+imagePullPolicy: {{ ternary "Never" $image.pullPolicy $old }}
 {{- end }}
 
 {{/* Container settings that all pods share. */}}
 {{- define "gjallarhorn.container" -}}
-image: {{ include "gjallarhorn.image" . }}
-imagePullPolicy: {{ .root.Values.image.pullPolicy }}
+{{ include "gjallarhorn.image" . }}
 {{- $scheme := "" }}{{ if .root.Values.web.secret }}{{ $scheme = ", scheme: HTTPS" }}{{ end }}
 livenessProbe:
   httpGet: {path: /-/healthy, port: http{{ $scheme }}}

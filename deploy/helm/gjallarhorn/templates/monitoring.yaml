@@ -61,6 +61,10 @@ spec:
 {{- end }}
 {{- end }}
 {{- if $monitoring.dashboards.enabled }}
+{{- $links := list }}
+{{- with .Values.router.config.external_url }}
+{{- $links = list (dict "targetBlank" true "title" "What to do" "url" (printf "%s/runbooks/${__value.raw}" (trimSuffix "/" .))) }}
+{{- end }}
 {{- range $path, $content := .Files.Glob "files/dashboards/*.json" }}
 ---
 apiVersion: v1
@@ -70,7 +74,7 @@ metadata:
   labels: {{- merge (include "gjallarhorn.labels" (dict "root" $ "component" "dashboard") | fromYaml) $monitoring.dashboards.labels | toYaml | nindent 4 }}
 data:
   {{ base $path }}: |
-    {{- $.Files.Get $path | nindent 4 }}
+    {{- $.Files.Get $path | replace `"value": []` (printf `"value": %s` (toJson $links)) | nindent 4 }}
 {{- end }}
 {{- end }}
 {{- end }}

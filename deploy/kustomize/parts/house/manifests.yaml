@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -23,7 +23,7 @@ spec:
             entry or the token of the DNS provider has changed.
           over: '{{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }}:
             certificate alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CertificateNotRenewed.md
+          runbook_url: /runbooks/CertificateNotRenewed
           summary: '{{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name
             }}: certificate {{- with query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q}
             > 0) - time()) / 86400` $labels.name $labels.namespace $labels.exported_namespace)
@@ -46,7 +46,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -61,7 +61,7 @@ spec:
             a pool or a backup has it.
           over: '{{ stripPort $labels.instance }}: disk {{ $labels.device }}, new bad sectors
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskBadSectors.md
+          runbook_url: /runbooks/DiskBadSectors
           summary: '{{ stripPort $labels.instance }}: disk {{ $labels.device }} has {{ $value
             }} unreadable {{ if eq $value 1.0 }}sector{{ else }}sectors{{ end }}, more than
             yesterday. Plan a new disk'
@@ -82,7 +82,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -94,7 +94,7 @@ spec:
           action: 'Read the reason: `flux get all -A --status-selector ready=false`.'
           description: The cluster keeps running as it was.
           over: '{{ $labels.exported_namespace }}/{{ $labels.name }}: Flux alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/FluxStuck.md
+          runbook_url: /runbooks/FluxStuck
           summary: '{{ $labels.exported_namespace }}/{{ $labels.name }}: Flux cannot apply
             it, changes in Git have no effect. Run flux get all -A'
         expr: |-
@@ -112,7 +112,7 @@ spec:
             in Argo CD.'
           description: The cluster keeps running as it was.
           over: '{{ $labels.name }}: Argo CD alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ArgoAppStuck.md
+          runbook_url: /runbooks/ArgoAppStuck
           summary: '{{ $labels.name }}: Argo CD cannot apply it, changes in Git have no
             effect. Run argocd app get {{ $labels.name }}'
         expr: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"})
@@ -128,7 +128,7 @@ spec:
           description: The app that needs this secret keeps the old value, or does not start.
           over: '{{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name }}:
             sealed secret alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SealedSecretFailed.md
+          runbook_url: /runbooks/SealedSecretFailed
           summary: '{{ or $labels.exported_namespace $labels.namespace }}/{{ $labels.name
             }}: this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
         expr: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"})
@@ -146,7 +146,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -161,7 +161,7 @@ spec:
             is left on the disk of the system.
           over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" ""
             $labels.device }}, disk space alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostDiskFilling.md
+          runbook_url: /runbooks/HostDiskFilling
           summary: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?"
             "" $labels.device }} is more than 90% full, {{ printf "%.1f" $value }} GiB left.
             See what is large with du'
@@ -182,7 +182,7 @@ spec:
             -h` still shows free space.
           over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" ""
             $labels.device }}, too many files alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostInodesLow.md
+          runbook_url: /runbooks/HostInodesLow
           summary: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?"
             "" $labels.device }} has too many files ({{ printf "%.0f" $value }}% of inodes
             left), soon no new ones. Delete old ones'
@@ -198,7 +198,7 @@ spec:
           description: A weak power supply, a watchdog or a kernel panic restarts this host.
             Each time it can damage its disk.
           over: '{{ stripPort $labels.instance }}: repeated reboots alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostRebootLoop.md
+          runbook_url: /runbooks/HostRebootLoop
           summary: '{{ stripPort $labels.instance }}: rebooted {{ $value }} times within
             an hour. Check its power supply, then its log'
         expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m]))
@@ -211,7 +211,7 @@ spec:
           description: When memory runs out, the kernel kills the largest program, whatever
             that is.
           over: '{{ stripPort $labels.instance }}: low memory alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostMemoryLow.md
+          runbook_url: /runbooks/HostMemoryLow
           summary: '{{ stripPort $labels.instance }}: only {{ printf "%.0f" $value }}% of
             memory left, the kernel kills programs next. Run top -o %MEM'
         expr: |-
@@ -232,7 +232,7 @@ spec:
           description: A program needed more memory than the host had, or more than the
             limit of its container.
           over: '{{ stripPort $labels.instance }}: out of memory alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostOutOfMemory.md
+          runbook_url: /runbooks/HostOutOfMemory
           summary: '{{ stripPort $labels.instance }}: out of memory, the kernel killed {{
             $value }} {{ if eq $value 1.0 }}program{{ else }}programs{{ end }}. Run journalctl
             -k -g ''killed process'''
@@ -247,7 +247,7 @@ spec:
           description: ECC memory found an error that it could not correct. What was read
             from there is wrong, and may already be on a disk.
           over: '{{ stripPort $labels.instance }}: memory error alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccUncorrected.md
+          runbook_url: /runbooks/EccUncorrected
           summary: '{{ stripPort $labels.instance }}: memory returned wrong data, files
             may get damaged. Shut down and replace the module'
         expr: sum by (job, instance) (increase(node_edac_uncorrectable_errors_total[1h]))
@@ -261,7 +261,7 @@ spec:
             take it out and put it back. If the errors return, replace it.'
           description: ECC memory corrected these errors, so no data is wrong yet.
           over: '{{ stripPort $labels.instance }}: corrected memory errors alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccCorrected.md
+          runbook_url: /runbooks/EccCorrected
           summary: '{{ stripPort $labels.instance }}: {{ $value }} memory errors corrected
             within a day, a module starts to fail. Reseat it'
         expr: floor(sum by (job, instance) (increase(node_edac_correctable_errors_total[1d])))
@@ -276,7 +276,7 @@ spec:
           description: At its limit the device slows down or switches itself off.
           over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_"
             "" $labels.chip }} temperature alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostTooHot.md
+          runbook_url: /runbooks/HostTooHot
           summary: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_"
             "" $labels.chip }} at {{ printf "%.0f" $value }} °C, close to its limit. Check
             fans and dust'
@@ -296,7 +296,7 @@ spec:
           description: No time server has set this clock for hours. A clock that is minutes
             off breaks TLS, logins with codes, and the cluster.
           over: '{{ stripPort $labels.instance }}: clock alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostClockNotSynced.md
+          runbook_url: /runbooks/HostClockNotSynced
           summary: '{{ stripPort $labels.instance }}: clock is not synchronised, logins
             and certificates fail when it is wrong. Run timedatectl'
         expr: |-
@@ -314,7 +314,7 @@ spec:
           description: systemd has given up on this unit. It does not start again by itself.
           over: '{{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostUnitFailed.md
+          runbook_url: /runbooks/HostUnitFailed
           summary: '{{ stripPort $labels.instance }}: {{ $labels.name }} failed and does
             not run. See systemctl status {{ $labels.name }}'
         expr: |-
@@ -331,7 +331,7 @@ spec:
             Backups and volumes on the network get ten times slower.
           over: '{{ stripPort $labels.instance }}: {{ $labels.device }}, slow network alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostLinkSlow.md
+          runbook_url: /runbooks/HostLinkSlow
           summary: '{{ stripPort $labels.instance }}: {{ $labels.device }} runs at {{ $value
             }} {{- with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d]))
             / 125000` $labels.instance $labels.device) }} instead of {{ (first .).Value
@@ -351,7 +351,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -365,7 +365,7 @@ spec:
           description: Kubernetes starts the pods on other nodes, except those with a volume
             on this one.
           over: '{{ $labels.instance }}: lost node alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/KubeNodeDown.md
+          runbook_url: /runbooks/KubeNodeDown
           summary: '{{ $labels.instance }}: Kubernetes has lost this node, its pods do not
             run. Check power and network'
         expr: |-
@@ -390,7 +390,7 @@ spec:
             pods start elsewhere, and the next node may be full soon.
           over: '{{ $labels.instance }}: full {{ if eq $labels.condition "DiskPressure"
             }}disk{{ else }}memory{{ end }}, stopped pods alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/KubeNodeEvicting.md
+          runbook_url: /runbooks/KubeNodeEvicting
           summary: '{{ $labels.instance }}: Kubernetes stops pods on this node, because
             its {{ if eq $labels.condition "DiskPressure" }}disk is full. Delete files{{
             else }}memory is full. Move an app away{{ end }}'
@@ -411,7 +411,7 @@ spec:
             }} describe pod NAME`: the last lines say why it does not run.'
           description: None of its pods is ready, so nobody can use it.
           over: '{{ $labels.namespace }}/{{ $labels.app }}: app down alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppDown.md
+          runbook_url: /runbooks/AppDown
           summary: '{{ $labels.namespace }}/{{ $labels.app }}: has been down for 15 min
             {{- with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"}
             == 1))` $labels.namespace $labels.app) }} ({{ (first .).Labels.reason }}){{
@@ -434,7 +434,7 @@ spec:
           description: Nobody notices yet. If the old pod stops, for example at a reboot,
             the app is down.
           over: '{{ $labels.namespace }}/{{ $labels.app }}: failed update alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppUpdateFailed.md
+          runbook_url: /runbooks/AppUpdateFailed
           summary: '{{ $labels.namespace }}/{{ $labels.app }}: the new version does not
             start, the old one still runs. Run kubectl -n {{ $labels.namespace }} get pods'
         expr: |-
@@ -453,7 +453,7 @@ spec:
             repeats.
           over: '{{ $labels.namespace }}/{{ reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$"
             "" $labels.pod }}: out of memory alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AppOutOfMemory.md
+          runbook_url: /runbooks/AppOutOfMemory
           summary: '{{ $labels.namespace }}/{{ reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$"
             "" $labels.pod }}: was killed, it needs more memory than its limit. Raise the
             limit'
@@ -474,7 +474,7 @@ spec:
             there is space.
           over: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: full volume
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VolumeFull.md
+          runbook_url: /runbooks/VolumeFull
           summary: '{{ $labels.namespace }}/{{ $labels.persistentvolumeclaim }}: volume
             is almost full ({{ printf "%.0f" $value }}% left), its app stops next. Make
             it larger'
@@ -493,7 +493,7 @@ spec:
             jobs`, then `kubectl -n {{ $labels.namespace }} logs job/NAME`.'
           description: This CronJob was started, and has not succeeded since.
           over: '{{ $labels.namespace }}/{{ $labels.cronjob }}: failing job alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/CronJobFailing.md
+          runbook_url: /runbooks/CronJobFailing
           summary: '{{ $labels.namespace }}/{{ $labels.cronjob }}: {{- with query (printf
             `(time() - max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q}))
             / 3600` $labels.namespace $labels.cronjob) }} last success {{ printf "%.0f"
@@ -518,7 +518,7 @@ spec:
           description: CoreDNS cannot answer (SERVFAIL). Apps that need another name than
             those in the cluster fail or get slow.
           over: 'cluster: failing DNS alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ClusterDnsFailing.md
+          runbook_url: /runbooks/ClusterDnsFailing
           summary: 'cluster: {{ printf "%.0f" $value }}% of DNS queries fail, apps lose
             their connections. Check the DNS server of your network'
         expr: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m]))
@@ -536,7 +536,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -549,7 +549,7 @@ spec:
             with the tool that made them.'
           description: Whatever is stored there cannot be written when it is full.
           over: '{{ $labels.job }}: full MinIO alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MinioFull.md
+          runbook_url: /runbooks/MinioFull
           summary: '{{ $labels.job }}: MinIO is almost full ({{ printf "%.0f" $value }}%
             left), backups fail next. Delete old ones'
         expr: |-
@@ -567,7 +567,7 @@ spec:
             disk is mounted.'
           description: MinIO spreads data over its drives and survives the loss of some.
           over: '{{ $labels.job }}: MinIO drive alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MinioDriveOffline.md
+          runbook_url: /runbooks/MinioDriveOffline
           summary: '{{ $labels.job }}: MinIO has lost {{ $value }} {{ if eq $value 1.0 }}drive{{
             else }}drives{{ end }}, backups may become unreadable. Run mc admin info'
         expr: max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)
@@ -585,7 +585,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -600,7 +600,7 @@ spec:
             will not start at all.
           over: '{{ stripPort $labels.instance }}: {{ $labels.job }}, rejected configuration
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ConfigRejected.md
+          runbook_url: /runbooks/ConfigRejected
           summary: '{{ stripPort $labels.instance }}: {{ $labels.job }} rejected its new
             configuration, the old one is in use. Read its log'
         expr: |-
@@ -618,7 +618,7 @@ spec:
           description: Prometheus has had no metrics from this target for 15 minutes.
           over: '{{ stripPort $labels.instance }}: {{ $labels.job }}, failing scrape alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ScrapeFailing.md
+          runbook_url: /runbooks/ScrapeFailing
           summary: '{{ stripPort $labels.instance }}: {{ $labels.job }} does not respond
             to Prometheus, its alerts cannot fire. Is it running?'
         expr: max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"})

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/component: exporter
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -33,7 +33,7 @@ metadata:
     app.kubernetes.io/component: quorum
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -59,7 +59,7 @@ metadata:
     app.kubernetes.io/component: router
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -85,7 +85,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -100,7 +100,7 @@ spec:
             lost with it.
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}overdue backup alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupOverdue.md
+          runbook_url: /runbooks/BackupOverdue
           summary: '{{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }} {{-
             if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0
             }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }} {{- range query (printf "floor(vector(%f)
@@ -127,7 +127,7 @@ spec:
             copy of it was found.
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}missing backup alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupNeverSucceeded.md
+          runbook_url: /runbooks/BackupNeverSucceeded
           summary: '{{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }} {{-
             if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0
             }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }} {{- range query (printf "floor(vector(%f)
@@ -152,7 +152,7 @@ spec:
             from the newest backup. Clean-up jobs may soon delete the last good one.
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}empty backup alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupEmpty.md
+          runbook_url: /runbooks/BackupEmpty
           summary: '{{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll
             "^(.{28}).{3,}$" "$1…" . }}{{ end }} is EMPTY ( {{- with query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h])
             > 0` $labels.instance $labels.target $labels.item) -}} 0 files, usually {{ .
@@ -176,7 +176,7 @@ spec:
             backup.{{ end }} Older ones are not affected.'
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}incomplete backup alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupIncomplete.md
+          runbook_url: /runbooks/BackupIncomplete
           summary: '{{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }} {{-
             if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0
             }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }} {{- range query (printf "floor(vector(%f)
@@ -199,7 +199,7 @@ spec:
           description: Much of what was in the backups before is missing in the newest one.
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}shrunken backup alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupShrunk.md
+          runbook_url: /runbooks/BackupShrunk
           summary: '{{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll
             "^(.{28}).{3,}$" "$1…" . }}{{ end }} has only {{ $value }} % of what is usual.
             Is something not mounted?'
@@ -220,7 +220,7 @@ spec:
             should not have access.
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}lost backup alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupLost.md
+          runbook_url: /runbooks/BackupLost
           summary: '{{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }} {{-
             if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0
             }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }} {{- range query (printf "floor(vector(%f)
@@ -245,7 +245,7 @@ spec:
             should not have access.
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}lost backup alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupLost.md
+          runbook_url: /runbooks/BackupLost
           summary: '{{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }} {{-
             if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0
             }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }} {{- range query (printf "floor(vector(%f)
@@ -269,7 +269,7 @@ spec:
             are. They may be fine. If this lasts until the next one is due, it counts as
             overdue.
           over: '{{ $labels.target }}: unreadable backups alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupUnreadable.md
+          runbook_url: /runbooks/BackupUnreadable
           summary: '{{ $labels.target }}: cannot see its backups ({{ $labels.state }}).
             Run gjallarhorn-exporter explain backup on {{ stripPort $labels.instance }}'
         expr: |-
@@ -294,7 +294,7 @@ spec:
             $labels.instance }}, or `velero backup-location get`.'
           description: Backups cannot be made or restored until the storage is available.
           over: '{{ $labels.target }}: {{ $labels.store }}, unavailable storage alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/BackupStoreUnavailable.md
+          runbook_url: /runbooks/BackupStoreUnavailable
           summary: '{{ $labels.target }}: Velero cannot use its storage {{ $labels.store
             }}, the next backup will fail. Is the server up?'
         expr: last_over_time(backup_store_available[1h]) == 0
@@ -310,7 +310,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -324,7 +324,7 @@ spec:
           description: Databases and logs cannot write to a full disk ({{ $labels.device
             }}). MicroK8s stops pods when less than 1 GiB is free.
           over: '{{ stripPort $labels.instance }}: full disk alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HostDiskFull.md
+          runbook_url: /runbooks/HostDiskFull
           summary: '{{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB
             left on the system disk, programs fail when it is full. Delete files'
         expr: |-
@@ -346,7 +346,7 @@ spec:
             pool, the other disks still have the data.
           over: '{{ stripPort $labels.instance }}: disk {{ $labels.device }}, failing disk
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskFailing.md
+          runbook_url: /runbooks/DiskFailing
           summary: '{{ stripPort $labels.instance }}: disk {{ $labels.device }} reports
             that it is failing. Check its backup, then replace it'
         expr: |-
@@ -368,7 +368,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -384,7 +384,7 @@ spec:
             then stop all writing, although the disk still looks writable.
           over: '{{ stripPort $labels.instance }}: disk {{ $labels.device }}, errors alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DiskErrors.md
+          runbook_url: /runbooks/DiskErrors
           summary: '{{ stripPort $labels.instance }}: disk {{ $labels.device }} has errors,
             it may be read-only now. Save its data and replace it'
         expr: time() - house_filesystem_last_error_timestamp_seconds < 86400
@@ -399,7 +399,7 @@ spec:
             kernel reports none of them, neither those that were corrected nor those that
             were not.
           over: '{{ stripPort $labels.instance }}: memory driver alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/EccNotReported.md
+          runbook_url: /runbooks/EccNotReported
           summary: '{{ stripPort $labels.instance }}: nobody would notice a failing memory
             module, its driver is missing. Load the EDAC driver'
         expr: house_ecc_reported == 0
@@ -414,7 +414,7 @@ spec:
           description: The UPS supplies its devices from the battery. When that is empty,
             they stop without a warning.
           over: '{{ or $labels.ups "UPS" }}: power cut alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/MainsLost.md
+          runbook_url: /runbooks/MainsLost
           summary: '{{ or $labels.ups "UPS" }}: power cut {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})
             / 60` $labels.ups) }}, the battery lasts {{ printf "%.0f" (first .).Value }}
             min {{- else }}, running on battery{{ end }}. Shut down what can wait'
@@ -431,7 +431,7 @@ spec:
             `systemctl poweroff`.'
           description: There is no mains power, and the battery lasts only for a few minutes.
           over: '{{ or $labels.ups "UPS" }}: low battery alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsBatteryLow.md
+          runbook_url: /runbooks/UpsBatteryLow
           summary: '{{ or $labels.ups "UPS" }}: battery nearly empty, everything on it stops
             within minutes. Shut down now'
         expr: |-
@@ -448,7 +448,7 @@ spec:
             runs. Then start a test: `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.'
           description: The UPS has tested its battery and asks for a new one.
           over: '{{ or $labels.ups "UPS" }}: worn battery alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsBatteryOld.md
+          runbook_url: /runbooks/UpsBatteryOld
           summary: '{{ or $labels.ups "UPS" }}: battery is worn out, the next power cut
             stops everything. Order a new one'
         expr: |-
@@ -466,7 +466,7 @@ spec:
           description: Its server (NUT) does not answer or has no current data. It is unknown
             whether there is mains power.
           over: '{{ $labels.ups }}: silent UPS alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/UpsSilent.md
+          runbook_url: /runbooks/UpsSilent
           summary: '{{ $labels.ups }}: UPS cannot be read, a power cut would go unnoticed.
             Check its USB cable'
         expr: house_ups_up == 0
@@ -479,7 +479,7 @@ spec:
             check the cable between it and the switch.
           description: Neither the router nor anything outside of the house answers.
           over: 'home: router alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/GatewayDown.md
+          runbook_url: /runbooks/GatewayDown
           summary: 'home: the router does not answer, nothing gets in or out. Restart it'
         expr: max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"})
           == 0 unless max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
@@ -494,7 +494,7 @@ spec:
           description: Backups to other places, certificates and updates have to wait, and
             so do these messages.
           over: 'home: internet alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/InternetDown.md
+          runbook_url: /runbooks/InternetDown
           summary: 'home: no internet, nothing outside of the house answers. Check the modem,
             then call the provider'
         expr: max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
@@ -510,7 +510,7 @@ spec:
           description: 'For most programs this is the same as no internet: websites do not
             open, and images are not pulled.'
           over: 'home: DNS alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/DnsDown.md
+          runbook_url: /runbooks/DnsDown
           summary: 'home: names are not resolved, the internet itself works. Restart the
             DNS server (router, Pi-hole)'
         expr: max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0 and
@@ -525,7 +525,7 @@ spec:
             or 503 comes from the ingress: its pod does not run.'
           description: It does not answer, or answers with an error.
           over: '{{ $labels.target }}: website alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/WebsiteDown.md
+          runbook_url: /runbooks/WebsiteDown
           summary: '{{ $labels.target }}: website does not work, internet and DNS do. Check
             its pod and the ingress'
         expr: |-
@@ -543,7 +543,7 @@ spec:
             `certbot renew` without.'
           description: Certificates are renewed weeks before their end. This one was not.
           over: '{{ $labels.target }}: certificate alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/WebsiteCertExpiring.md
+          runbook_url: /runbooks/WebsiteCertExpiring
           summary: '{{ $labels.target }}: certificate {{- if le $value 0.0 }} has expired,
             browsers refuse the website {{- else if lt $value 2.0 }} ends in less than 2
             days, then browsers refuse it {{- else }} ends in {{ printf "%.0f" $value }}
@@ -569,7 +569,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -584,7 +584,7 @@ spec:
             being killed, the whole node gets slow. MicroK8s does not refuse to run with
             swap.'
           over: '{{ stripPort $labels.instance }}: swap alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeSwapOn.md
+          runbook_url: /runbooks/NodeSwapOn
           summary: '{{ $known := query (printf `node_conformity_swap_device_info{instance=%q}
             == 1` $labels.instance) | sortByLabel "device" -}} {{ $on := query (printf `node_conformity_swap_size_bytes{instance=%q}`
             $labels.instance) | sortByLabel "device" -}} {{ stripPort $labels.instance }}:
@@ -606,7 +606,7 @@ spec:
           description: Kubernetes knows a node by its name. With two names it registers
             twice, or loses its volumes and certificates.
           over: '{{ stripPort $labels.instance }}: hostname alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/NodeHostnameMismatch.md
+          runbook_url: /runbooks/NodeHostnameMismatch
           summary: '{{ stripPort $labels.instance }}: {{- with query (printf `node_conformity_info{instance=%q}`
             $labels.instance) }}{{ with (first .).Labels }} {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}
             == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{
@@ -630,7 +630,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -644,7 +644,7 @@ spec:
           description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
             to cope; a deeper drop corrupts the SD card or resets the board.
           over: '{{ stripPort $labels.instance }}: power supply alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiUnderVoltage.md
+          runbook_url: /runbooks/PiUnderVoltage
           summary: '{{ stripPort $labels.instance }}: power supply too weak: {{ if gt $value
             0.0 }}{{ $value }} voltage {{ if eq $value 1.0 }}drop{{ else }}drops{{ end }}
             in 10 min {{- else }}below 4.63 V the whole time{{ end }}. Check cable and charger'
@@ -661,7 +661,7 @@ spec:
           description: The firmware runs the CPU slower than Linux asks for. Everything
             on this board is slow, and tools such as `top` still show full speed.
           over: '{{ stripPort $labels.instance }}: CPU throttling alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiThrottled.md
+          runbook_url: /runbooks/PiThrottled
           summary: '{{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})`
             $labels.instance) -}} {{ stripPort $labels.instance }}: CPU {{- with query (printf
             `min(min_over_time(rpi_clock_measured_hertz{instance=%q,clock="arm"}[5m])) /
@@ -688,7 +688,7 @@ spec:
           description: The CPU is at its temperature limit and runs as slowly as it can.
             At 110 °C the board switches itself off.
           over: '{{ stripPort $labels.instance }}: CPU temperature alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PiTooHot.md
+          runbook_url: /runbooks/PiTooHot
           summary: '{{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }}
             °C, throttled to protect itself. {{ if query (printf `rpi_fan_stalled{instance=%q}
             == 1` $labels.instance) }}Fan is not spinning {{- else if query (printf `rpi_fan_duty_ratio{instance=%q}
@@ -715,7 +715,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -729,7 +729,7 @@ spec:
           description: Prometheus has no sample of the last five minutes. Nothing is monitored
             until it can write to its disk again.
           over: 'prometheus: missing data alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PrometheusNotStoring.md
+          runbook_url: /runbooks/PrometheusNotStoring
           summary: 'prometheus: stores no data, so no other alert can fire. Check whether
             its disk is full'
         expr: absent(up)
@@ -743,7 +743,7 @@ spec:
           description: Alerts still fire. When its disk is full, Prometheus stores nothing
             more, and no alert can fire.
           over: '{{ stripPort $labels.instance }}: Prometheus storage alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/PrometheusNotStoring.md
+          runbook_url: /runbooks/PrometheusNotStoring
           summary: '{{ stripPort $labels.instance }}: Prometheus cannot compact its data,
             it stops storing next. Check its disk with df -h'
         expr: max by (job, instance) (increase(prometheus_tsdb_compactions_failed_total[3h]))
@@ -759,7 +759,7 @@ spec:
             15 minutes. It keeps trying.
           over: '{{ stripPort $labels.instance }}: Alertmanager {{ $labels.integration }},
             failed messages alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/AlertmanagerNotSending.md
+          runbook_url: /runbooks/AlertmanagerNotSending
           summary: '{{ stripPort $labels.instance }}: Alertmanager cannot send by {{ $labels.integration
             }}, alerts may not reach you. Read its log'
         expr: sum by (job, instance, integration) (increase(alertmanager_notifications_failed_total[10m]))
@@ -776,7 +776,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -790,7 +790,7 @@ spec:
           description: Too few voters agree, or none of them is leader. Running pods keep
             running, but nothing can be started, moved or changed.
           over: '{{ $labels.cluster }}: lost quorum alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumLost.md
+          runbook_url: /runbooks/QuorumLost
           summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q})
             == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if
             query (printf `max(quorum_margin{cluster=%q}) < 0` $labels.cluster) }} no quorum{{
@@ -812,7 +812,7 @@ spec:
           description: 'Just enough voters are left for a quorum. `microk8s status` still
             says "high-availability: yes".'
           over: '{{ $labels.cluster }}: lost HA alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/QuorumNoTolerance.md
+          runbook_url: /runbooks/QuorumNoTolerance
           summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster
             $labels.cluster) | sortByLabel "node" -}} {{ $full := query (printf `max by
@@ -837,7 +837,7 @@ spec:
           description: The cluster's datastore has fewer than three voters, so the cluster
             stops when one of them fails.
           over: '{{ $labels.cluster }}: HA off alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaNotEnabled.md
+          runbook_url: /runbooks/HaNotEnabled
           summary: '{{ $why := query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"}
             == 1)` $labels.cluster) | sortByLabel "reason" -}} {{ $members := query (printf
             `max(sum by (instance) (quorum_members{cluster=%q}))` $labels.cluster) -}} {{
@@ -863,7 +863,7 @@ spec:
           description: '`microk8s status` says "high-availability: yes" as long as three
             members have the voter role, even if they are down.'
           over: '{{ $labels.cluster }}: wrong HA status alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/HaStatusLies.md
+          runbook_url: /runbooks/HaStatusLies
           summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster
             $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: status says
@@ -885,7 +885,7 @@ spec:
           description: A voter of the cluster's datastore is not responding. If there is
             a standby, it takes over within half a minute.
           over: '{{ $labels.cluster }}: voter down alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterDown.md
+          runbook_url: /runbooks/VoterDown
           summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster
             $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: voter {{- with
@@ -907,7 +907,7 @@ spec:
             is no help when another voter fails.
           over: '{{ $labels.cluster }}: voter {{ stripPort $labels.instance }}, disk alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/VoterLagging.md
+          runbook_url: /runbooks/VoterLagging
           summary: '{{ $labels.cluster }}: voter {{ stripPort $labels.instance }} {{- if
             lt $value 0.0 }} cannot write {{- range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}`
             $labels.cluster $labels.instance) }} ({{ humanize1024 .Value }}B free){{ end
@@ -937,7 +937,7 @@ spec:
           description: 'The cluster has a leader, but nothing has been stored for two minutes:
             too many voters cannot write.'
           over: '{{ $labels.cluster }}: frozen datastore alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/StoreFrozen.md
+          runbook_url: /runbooks/StoreFrozen
           summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q})
             == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: datastore
             accepts no writes, the Kubernetes API hangs. {{- with $behind }} Restart MicroK8s
@@ -961,7 +961,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -980,7 +980,7 @@ spec:
           over: '{{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down
             alert cleared{{ else -}} prometheus: missing exporter job alert cleared{{ end
             }}'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ExporterDown.md
+          runbook_url: /runbooks/ExporterDown
           summary: '{{ if $labels.instance -}} {{ stripPort $labels.instance }}: exporter
             is not responding, this host is not monitored. Check power and network {{- else
             -}} prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check
@@ -1008,7 +1008,7 @@ spec:
           over: '{{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down
             alert cleared{{ else -}} prometheus: missing exporter job alert cleared{{ end
             }}'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ExporterDown.md
+          runbook_url: /runbooks/ExporterDown
           summary: '{{ if $labels.instance -}} {{ stripPort $labels.instance }}: exporter
             is not responding, this host is not monitored. Check power and network {{- else
             -}} prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check
@@ -1028,7 +1028,7 @@ spec:
           description: This host had ZFS before, and now its kernel module is not loaded.
             No pool on it can be used or monitored.
           over: '{{ stripPort $labels.instance }}: missing ZFS alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleMissing.md
+          runbook_url: /runbooks/RoleMissing
           summary: '{{ stripPort $labels.instance }}: ZFS is not loaded any more, all its
             pools are unavailable. Run modprobe zfs'
         expr: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active
@@ -1044,7 +1044,7 @@ spec:
             it now. It was removed, or a container does not see the host's files.
           over: '{{ stripPort $labels.instance }}: missing {{ $labels.role }} role alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RoleMissing.md
+          runbook_url: /runbooks/RoleMissing
           summary: '{{ stripPort $labels.instance }}: nothing found for the {{ $labels.role
             }} role any more. Run gjallarhorn-exporter discover'
         expr: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active
@@ -1060,7 +1060,7 @@ spec:
           description: A call from the exporter to ZFS does not return ({{ $labels.source
             }}). Most often a disk or controller neither answers nor reports an error.
           over: '{{ stripPort $labels.instance }}: ZFS hang alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceBlocked.md
+          runbook_url: /runbooks/SourceBlocked
           summary: '{{ stripPort $labels.instance }}: ZFS has not responded for {{ humanizeDuration
             $value }}, a disk may be dead. Check dmesg -T'
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"})
@@ -1076,7 +1076,7 @@ spec:
             are dropped after a few minutes, and alerts that need them cannot fire.
           over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source
             }}, hanging read alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceBlocked.md
+          runbook_url: /runbooks/SourceBlocked
           summary: '{{ stripPort $labels.instance }}: reading {{ $labels.role }} {{ $labels.source
             }} has hung for {{ humanizeDuration $value }}, its alerts may not fire. Check
             dmesg -T'
@@ -1093,7 +1093,7 @@ spec:
             and alerts that need them cannot fire.
           over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source
             }}, missing data alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceStale.md
+          runbook_url: /runbooks/SourceStale
           summary: '{{ stripPort $labels.instance }}: no {{ $labels.role }} {{ $labels.source
             }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since
             the exporter started{{ end }} {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}
@@ -1130,7 +1130,7 @@ spec:
             does not start a new one by itself: after a kernel crash it would hang.'
           over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source
             }}, dead helper alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/SourceLost.md
+          runbook_url: /runbooks/SourceLost
           summary: '{{ stripPort $labels.instance }}: helper process for {{ $labels.role
             }} {{ $labels.source }} died. Check dmesg -T, then restart the exporter'
         expr: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
@@ -1147,7 +1147,7 @@ spec:
             because two jobs scrape the same host.
           over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group
             }}, failing rules alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RulesFailing.md
+          runbook_url: /runbooks/RulesFailing
           summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" ""
             $labels.rule_group }} fail, alerts may be missing. Run journalctl -u prometheus'
         expr: |-
@@ -1163,7 +1163,7 @@ spec:
           description: A test alert that always fires. If it no longer arrives, real alerts
             do not arrive either.
           over: 'prometheus: heartbeat lost, always-on alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/Watchdog.md
+          runbook_url: /runbooks/Watchdog
           summary: 'prometheus: alerts get from the rules to the router (heartbeat, always
             on)'
         expr: vector(1)
@@ -1179,7 +1179,7 @@ spec:
           description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified
             until the router is back. This mail was sent by Alertmanager itself.
           over: '{{ stripPort $labels.instance }}: router down alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDown.md
+          runbook_url: /runbooks/RouterDown
           summary: '{{ stripPort $labels.instance }}: alert router is not responding, no
             alert is delivered. Start gjallarhorn-router'
         expr: up{job=~".*gjallarhorn-router.*"} == 0
@@ -1193,7 +1193,7 @@ spec:
           description: Alerts may still be delivered, but Prometheus does not monitor the
             router that delivers them.
           over: 'prometheus: missing router job alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDown.md
+          runbook_url: /runbooks/RouterDown
           summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
             prometheus.yml'
         expr: absent(up{job=~".*gjallarhorn-router.*"})
@@ -1208,7 +1208,7 @@ spec:
             It keeps retrying and marks the message as late.
           over: '{{ stripPort $labels.instance }}: {{ $labels.target }}, late messages alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterOldestUndelivered.md
+          runbook_url: /runbooks/RouterOldestUndelivered
           summary: '{{ stripPort $labels.instance }}: a message to {{ $labels.target }}
             has been waiting for {{ humanizeDuration $value }}. Run gjallarhorn-router explain'
         expr: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds)
@@ -1225,7 +1225,7 @@ spec:
             there until this is fixed.'
           over: '{{ stripPort $labels.instance }}: {{ $labels.target }}, rejected messages
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterTargetDown.md
+          runbook_url: /runbooks/RouterTargetDown
           summary: '{{ stripPort $labels.instance }}: {{ $labels.target }} rejects all messages.
             Check its webhook address or password'
         expr: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
@@ -1239,7 +1239,7 @@ spec:
           description: Alerts are still delivered from memory, and Alertmanager is asked
             to send them again. Do not restart the router until the disk works.
           over: '{{ stripPort $labels.instance }}: router journal alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterJournalDown.md
+          runbook_url: /runbooks/RouterJournalDown
           summary: '{{ stripPort $labels.instance }}: alert router cannot write to disk,
             a restart would lose alerts. Check df -h and dmesg'
         expr: min by (job, instance) (gjallarhorn_router_journal_up) == 0
@@ -1252,7 +1252,7 @@ spec:
           description: The target rejected the message for good, or could not be reached
             for a whole day. Nobody was notified.
           over: '{{ stripPort $labels.instance }}: undelivered messages alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/RouterDeadLetters.md
+          runbook_url: /runbooks/RouterDeadLetters
           summary: '{{ stripPort $labels.instance }}: {{ $value }} {{ if eq $value 1.0 }}message{{
             else }}messages{{ end }} could not be delivered, the router gave up. Run gjallarhorn-router
             explain'
@@ -1271,7 +1271,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.1.0
+    app.kubernetes.io/version: 0.2.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -1288,7 +1288,7 @@ spec:
             on disk is safe.
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, SUSPENDED alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolSuspended.md
+          runbook_url: /runbooks/ZfsPoolSuspended
           summary: |-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} SUSPENDED, all writes stopped {{- range query (printf `
               topk(1, count by (group) (label_replace(
@@ -1311,7 +1311,7 @@ spec:
             is damaged. Nothing on it can be read until the disks are back.'
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, UNAVAILABLE
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolUnavailable.md
+          runbook_url: /runbooks/ZfsPoolUnavailable
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} cannot be
             opened, its data is unavailable {{- range query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q}
             == 1)` $labels.instance $labels.pool) -}} . {{ .Value }} {{ if eq .Value 1.0
@@ -1339,7 +1339,7 @@ spec:
             so `zpool status` still says ONLINE. Programs that write to the pool hang.
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stuck write
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolStalled.md
+          runbook_url: /runbooks/ZfsPoolStalled
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not responding,
             write stuck for {{ humanizeDuration $value }}. Check cable and controller'
         expr: last_over_time(zfs_pool_txg_syncing_seconds[1h]) > 60
@@ -1354,7 +1354,7 @@ spec:
             the exporter''s configuration, and is not imported now.'
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, missing pool
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolMissing.md
+          runbook_url: /runbooks/ZfsPoolMissing
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported,
             its data is unavailable. Run zpool import {{ reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool }}'
@@ -1370,7 +1370,7 @@ spec:
             watched, and not missed after a reboot.'
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolRemoved.md
+          runbook_url: /runbooks/ZfsPoolRemoved
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} was exported
             or destroyed. Nothing to do if that was you'
         expr: time() - zfs_pool_removed_timestamp_seconds < 3600
@@ -1385,7 +1385,7 @@ spec:
             of its disks fails, the whole pool is lost.
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsRedundancyExhausted.md
+          runbook_url: /runbooks/ZfsRedundancyExhausted
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} {{- if query
             (printf `zfs_pool_state{instance=%q,pool=%q,state="degraded"} == 1` $labels.instance
             $labels.pool) }} DEGRADED,{{ end }} can lose 0 more disks. {{ if query (printf
@@ -1424,7 +1424,7 @@ spec:
             than it was built with.'
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolDegraded.md
+          runbook_url: /runbooks/ZfsPoolDegraded
           summary: '{{ $lost := query (printf `zfs_vdev_damaged{instance=%q,pool=%q} ==
             1 unless on (vdev) zfs_vdev_info{instance=%q,pool=%q,class="log"}` $labels.instance
             $labels.pool $labels.instance $labels.pool) | sortByLabel "vdev" -}} {{ $log
@@ -1465,7 +1465,7 @@ spec:
             any copy. Reading it returns an error. All other data is fine.
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDataErrors.md
+          runbook_url: /runbooks/ZfsDataErrors
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has damaged
             files ({{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}). Restore
             them from a backup'
@@ -1482,7 +1482,7 @@ spec:
             what it could from the other disks.
           over: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
             "…$1" $labels.disk }} in pool {{ $labels.pool }}, disk errors alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDeviceErrors.md
+          runbook_url: /runbooks/ZfsDeviceErrors
           summary: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
             "…$1" $labels.disk }} in pool {{ $labels.pool }} has {{ $value }} {{ if eq $value
             1.0 }}error{{ else }}errors{{ end }}. Check its cable, then run smartctl'
@@ -1504,7 +1504,7 @@ spec:
             30 seconds within the last hour. One slow disk slows down the whole pool.
           over: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
             "…$1" $labels.disk }} in pool {{ $labels.pool }}, slow disk alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsDiskSlow.md
+          runbook_url: /runbooks/ZfsDiskSlow
           summary: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
             "…$1" $labels.disk }} in pool {{ $labels.pool }} took over 30 s to answer. Check
             its cable, then run smartctl'
@@ -1525,7 +1525,7 @@ spec:
             is safe, reading it may be slower.{{ end }}'
           over: '{{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll
             "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool {{ $labels.pool }}, alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsSpareFailed.md
+          runbook_url: /runbooks/ZfsSpareFailed
           summary: '{{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll
             "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool {{ $labels.pool }} failed {{-
             if eq $labels.class "spare" }}, it cannot take over{{ end }}. Replace it'
@@ -1544,7 +1544,7 @@ spec:
             disks than it was built for.
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsResilverStalled.md
+          runbook_url: /runbooks/ZfsResilverStalled
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has not resilvered
             anything for 3 hours. Check dmesg -T'
         expr: zfs_scan_active{function="resilver"} == 1 and on (job, instance, pool) changes(zfs_scan_issued_bytes{function="resilver"}[15m])
@@ -1562,7 +1562,7 @@ spec:
             is still a good copy.
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsScrubOverdue.md
+          runbook_url: /runbooks/ZfsScrubOverdue
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed
             for {{ $value }} days. Run zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool }}'
@@ -1592,7 +1592,7 @@ spec:
           description: ZFS slows down above 90 %, and writes fail when the pool is full.
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, 90 % full alert
             cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolCapacity.md
+          runbook_url: /runbooks/ZfsPoolCapacity
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value
             }} % full. Delete old snapshots or add disks'
         expr: |-
@@ -1616,7 +1616,7 @@ spec:
             write fails with "no space left on device".
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full
             alert cleared'
-          runbook_url: https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/ZfsPoolFull.md
+          runbook_url: /runbooks/ZfsPoolFull
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value
             }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end
             }}. Delete old snapshots now'

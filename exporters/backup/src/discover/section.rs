@@ -27,7 +27,7 @@ const FOUND: &str = "\
 ";
 const NOTHING: &str = "\
 # No backups were found on this machine that are not watched yet. Backups that other machines make, and copies on a NAS, have to be
-# named by hand: https://github.com/gjallarhorn/gjallarhorn/blob/main/exporters/backup/README.md
+# named by hand: exporters/backup/README.md in the sources
 ";
 
 /// A target that would watch a backup.

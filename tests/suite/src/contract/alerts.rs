@@ -25,7 +25,7 @@ pub fn check_annotations(alert: &Alert) -> Vec<String> {
         findings.push(format!("{name}: severity {severity:?} is not one of {SEVERITIES:?}"));
     }
     let page = alert.annotations.get("runbook_url").map(String::as_str).unwrap_or_default();
-    if !page.ends_with(&format!("/rules/runbooks/{name}.md")) {
+    if page != format!("/runbooks/{name}") {
         findings.push(format!("{name}: runbook_url is not the alert's own runbook"));
     }
     findings
@@ -85,7 +85,7 @@ mod tests {
     use crate::contract::rule_tests::Expected;
 
     fn alert() -> Alert {
-        let url = "https://a.example/rules/runbooks/A.md";
+        let url = "/runbooks/A";
         let words = [("summary", "s"), ("over", "o"), ("action", "a"), ("description", "d"), ("runbook_url", url)];
         let map = |pairs: &[(&str, &str)]| pairs.iter().map(|(a, b)| ((*a).to_owned(), (*b).to_owned())).collect();
         Alert {

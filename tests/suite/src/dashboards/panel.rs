@@ -6,9 +6,6 @@ use serde_json::{Map, Value, json};
 
 use super::source::{Ask, Column, Kind, Panel};
 
-/// The runbook of the alert in a field.
-const RUNBOOK: &str = "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/${__value.raw}.md";
-
 /// The data source that is selected in the dashboard.
 #[must_use]
 pub fn datasource() -> Value {
@@ -130,8 +127,8 @@ fn column_override(panel: &Panel, column: &Column) -> Option<Value> {
         properties.push(json!({"id": "thresholds", "value": thresholds(&column.steps)}));
     }
     if column.runbooks {
-        properties
-            .push(json!({"id": "links", "value": [{"targetBlank": true, "title": "What to do", "url": RUNBOOK}]}));
+        // The command `dashboards` and the chart fill this in, if they know where the runbooks are.
+        properties.push(json!({"id": "links", "value": []}));
     } else if !column.words.is_empty() || !column.steps.is_empty() {
         let mode = if panel.kind == Kind::Matrix { "color-text" } else { "color-background" };
         properties.push(json!({"id": "custom.cellOptions", "value": {"type": mode, "mode": "basic"}}));

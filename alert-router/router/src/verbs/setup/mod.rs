@@ -39,7 +39,7 @@ If it did not ring, these are the usual reasons:
   Inactive Timeout, the shortest time.
 - The phone keeps Discord silent: Do not disturb or Focus, or its battery settings.
 Try again with: sudo gjallarhorn-router send-test
-More reasons: https://github.com/gjallarhorn/gjallarhorn/blob/main/docs/discord.md
+More reasons: docs/discord.md in the sources
 ";
 
 /// Sets the router up, or removes what was set up.

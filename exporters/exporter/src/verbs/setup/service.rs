@@ -24,7 +24,7 @@ const PAUSE: Duration = Duration::from_millis(200);
 const MOST_ERRORS: usize = 3;
 /// Where the package puts the alert rules.
 const RULES: &str = "/usr/share/gjallarhorn-exporter/rules";
-const RULES_ONLINE: &str = "https://github.com/gjallarhorn/gjallarhorn/tree/main/rules";
+const WITHOUT_PACKAGE: &str = "which `gjallarhorn-exporter rules FOLDER` writes";
 
 fn systemctl(arguments: &[&str]) -> anyhow::Result<()> {
     let output = Command::new("systemctl").args(arguments).output().context("cannot start systemctl")?;
@@ -38,7 +38,7 @@ pub(super) fn check_unit() -> anyhow::Result<()> {
     if systemctl(&["cat", UNIT]).is_err() {
         bail!(
             "there is no {UNIT} on this host. Install the package gjallarhorn-exporter, or the unit: \
-             https://github.com/gjallarhorn/gjallarhorn/blob/main/deploy/systemd/{UNIT}"
+             deploy/systemd/{UNIT} in the sources"
         );
     }
     Ok(())
@@ -112,7 +112,7 @@ pub(super) fn scrape_job(options: &Options, root: &Path) -> String {
     let host = host.trim().split('.').next().filter(|host| !host.is_empty()).unwrap_or("HOST");
     let address = address(options);
     let port = address.rsplit(':').next().unwrap_or_default();
-    let rules = if Path::new(RULES).is_dir() { format!("{RULES}/*.yaml") } else { RULES_ONLINE.to_owned() };
+    let rules = if Path::new(RULES).is_dir() { format!("{RULES}/*.yaml") } else { WITHOUT_PACKAGE.to_owned() };
     format!(
         "
 Add this to `scrape_configs:` in prometheus.yml. For each further host, add its two lines to the same job.

@@ -1,4 +1,4 @@
-//! The build script of both programs: sets `GJALLARHORN_VERSION` to the version and the commit, for `--version`.
+//! Sets `GJALLARHORN_VERSION` to the version and the commit, for `--version`.
 
 use std::path::Path;
 use std::process::Command;
@@ -10,7 +10,7 @@ fn main() {
     let commit = if ARCHIVED.starts_with('$') { checked_out() } else { Some(ARCHIVED.to_owned()) };
     let commit = commit.as_deref().and_then(|commit| commit.get(..8)).unwrap_or("unknown commit");
     println!("cargo::rustc-env=GJALLARHORN_VERSION={} ({commit})", env!("CARGO_PKG_VERSION"));
-    // The programs include these folders, and the compiler does not notice a new file in them.
+    // This crate includes these folders, and the compiler does not notice a new file in them.
     for folder in ["rules", "dashboards"] {
         println!("cargo::rerun-if-changed=../../{folder}");
     }

@@ -1,0 +1,143 @@
+//! The commands `rules` and `dashboards`: write the files that are included in the programs.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_service::bounded;
+use include_dir::{Dir, include_dir};
+
+/// The rule files, and the folder that each set has in the Debian package.
+static RULES: [(&str, Dir<'_>); 3] = [
+    ("", include_dir!("$CARGO_MANIFEST_DIR/../../rules/essential")),
+    ("house", include_dir!("$CARGO_MANIFEST_DIR/../../rules/house")),
+    ("optional", include_dir!("$CARGO_MANIFEST_DIR/../../rules/optional")),
+];
+static DASHBOARDS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../dashboards");
+
+/// The links of a column with the names of alerts, as a dashboard is shipped.
+const NO_LINKS: &str = r#""value": []"#;
+
+/// Where and how the files are written.
+#[derive(Clone, Debug, clap::Args)]
+pub struct Destination {
+    /// Folder to write to; created if it does not exist
+    #[arg(value_name = "FOLDER")]
+    folder: PathBuf,
+    /// URL at which browsers reach the router, for links to its runbooks
+    #[arg(long, value_name = "URL", value_parser = router_url)]
+    router_url: Option<String>,
+    /// Replace files that differ, such as those of an earlier version
+    #[arg(long)]
+    force: bool,
+}
+
+impl Destination {
+    /// Writes the alert rules, and returns what to do next.
+    ///
+    /// # Errors
+    /// A file cannot be written, or exists with another content.
+    pub fn write_rules(&self) -> Result<String> {
+        let link = format!("runbook_url: {}/", self.router_url.as_deref().unwrap_or_default());
+        let all = RULES
+            .iter()
+            .flat_map(|(folder, set)| files(set, "yaml").map(move |(name, text)| (Path::new(folder).join(name), text)));
+        let folder = self.write(all.map(|(path, text)| (path, text.replace("runbook_url: /", &link))).collect())?;
+        Ok(format!(
+            "Wrote the alert rules. Add {folder}/*.yaml to `rule_files:` in prometheus.yml.\n\
+             The folders `house` (for other exporters) and `optional` have more.\n"
+        ))
+    }
+
+    /// Writes the dashboards, and returns what to do next.
+    ///
+    /// # Errors
+    /// A file cannot be written, or exists with another content.
+    pub fn write_dashboards(&self) -> Result<String> {
+        let own = self.router_url.as_ref().map(|url| format!("{url}/runbooks/${{__value.raw}}"));
+        let url = own.or_else(|| crate::published("rules/runbooks/${__value.raw}.md"));
+        let links =
+            url.map(|url| format!(r#""value": [{{"targetBlank": true, "title": "What to do", "url": "{url}"}}]"#));
+        let links = links.as_deref().unwrap_or(NO_LINKS);
+        let folder = self.write(
+            files(&DASHBOARDS, "json").map(|(name, text)| (name.to_owned(), text.replace(NO_LINKS, links))).collect(),
+        )?;
+        Ok(format!("Wrote the dashboards. Import {folder}/*.json in Grafana.\n"))
+    }
+
+    /// Writes nothing if that would undo a person's change. Returns the absolute folder.
+    fn write(&self, files: Vec<(PathBuf, String)>) -> Result<String> {
+        let folder: PathBuf = std::path::absolute(&self.folder)?.components().collect();
+        let files = files.into_iter().map(|(name, text)| (folder.join(name), text));
+        let changed: Vec<_> =
+            files.filter(|(path, text)| !bounded::read_text(path, text.len()).is_ok_and(|old| old == *text)).collect();
+        for (path, _) in &changed {
+            ensure!(
+                self.force || !path.exists(),
+                "{} exists and differs, so nothing was written. --force replaces it",
+                path.display()
+            );
+        }
+        for (path, text) in changed {
+            // Prometheus must never load half a file.
+            let part = path.with_extension("part");
+            let made = path.parent().map_or(Ok(()), fs::create_dir_all);
+            made.and_then(|()| fs::write(&part, text))
+                .and_then(|()| fs::rename(&part, &path))
+                .with_context(|| format!("cannot write {}", path.display()))?;
+        }
+        Ok(folder.display().to_string())
+    }
+}
+
+fn files(folder: &'static Dir<'_>, ending: &'static str) -> impl Iterator<Item = (&'static Path, &'static str)> {
+    let wanted = folder.files().filter(move |file| file.path().extension().is_some_and(|found| found == ending));
+    wanted.filter_map(|file| Some((file.path(), file.contents_utf8()?)))
+}
+
+/// Allows only characters that mean nothing in YAML, JSON and the templates of Prometheus and Grafana.
+fn router_url(text: &str) -> Result<String, &'static str> {
+    let url = text.trim_end_matches('/');
+    let rest = url.strip_prefix("http://").or_else(|| url.strip_prefix("https://"));
+    let is_plain = rest
+        .is_some_and(|rest| rest.chars().all(|letter| letter.is_ascii_alphanumeric() || "-._~:/[]%".contains(letter)));
+    is_plain.then(|| url.to_owned()).ok_or("expected a URL such as http://pi.lan:19193, without a user name or a query")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn to(folder: &tempfile::TempDir) -> Destination {
+        Destination { folder: folder.path().to_owned(), router_url: None, force: false }
+    }
+
+    fn read(folder: &tempfile::TempDir, name: &str) -> String {
+        bounded::read_text(&folder.path().join(name), 1 << 20).unwrap()
+    }
+
+    #[test]
+    fn an_edited_file_is_only_replaced_on_request() {
+        let folder = tempfile::tempdir().unwrap();
+        fs::write(folder.path().join("zfs.yaml"), "mine").unwrap();
+        assert!(to(&folder).write_rules().unwrap_err().to_string().contains("zfs.yaml exists and differs"));
+        assert_eq!((fs::read_dir(&folder).unwrap().count(), &*read(&folder, "zfs.yaml")), (1, "mine"));
+        Destination { force: true, ..to(&folder) }.write_rules().unwrap();
+        assert_eq!(read(&folder, "zfs.yaml"), include_str!("../../../rules/essential/zfs.yaml"));
+        assert_eq!(read(&folder, "optional/pi.yaml"), include_str!("../../../rules/optional/pi.yaml"));
+        to(&folder).write_rules().expect("equal files are no obstacle");
+    }
+
+    #[test]
+    fn runbook_links_lead_to_the_router() {
+        let folder = tempfile::tempdir().unwrap();
+        let destination = Destination { router_url: router_url("http://pi.lan:19193/").ok(), ..to(&folder) };
+        destination.write_rules().and_then(|_| destination.write_dashboards()).unwrap();
+        assert!(read(&folder, "zfs.yaml").contains("runbook_url: http://pi.lan:19193/runbooks/ZfsPoolDegraded\n"));
+        let dashboard: serde_json::Value = serde_json::from_str(&read(&folder, "gjallarhorn-house.json")).unwrap();
+        assert_eq!(dashboard.to_string().matches("http://pi.lan:19193/runbooks/${__value.raw}").count(), 1);
+        for bad in ["pi.lan", "http://", "http://a:b@pi", "http://pi/\"", "http://pi/{{.}}", "http://pi\nx: y"] {
+            assert!(router_url(bad).is_err(), "{bad}");
+        }
+    }
+}
