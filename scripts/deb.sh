@@ -1,12 +1,10 @@
 #!/bin/bash
 # deb.sh [ARCHITECTURE...]: pack the static programs in dist/ (amd64 and arm64) as Debian packages, dist/PACKAGE_VERSION_ARCHITECTURE.deb. Needs only dpkg-deb.
 # The same sources give the same bytes: every time in a package is that of the last commit.
-# shellcheck source=scripts/lib.sh
-. "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-version=$(sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml | head -1)
-SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
-export SOURCE_DATE_EPOCH
-declare -A targets=([amd64]=x86_64-unknown-linux-musl [arm64]=aarch64-unknown-linux-musl)
+# shellcheck source=scripts/release.sh
+. "$(dirname "${BASH_SOURCE[0]}")/release.sh"
+maintainer="${DEBFULLNAME:-Gjallarhorn} <${DEBEMAIL:-nobody@gjallarhorn.invalid}>"
+homepage=${GJALLARHORN_HOME:+$'\n'Homepage: $GJALLARHORN_HOME}
 declare -A states=([gjallarhorn-exporter]=gjallarhorn [gjallarhorn-router]=gjallarhorn-router)
 declare -A users=([gjallarhorn-exporter]='' [gjallarhorn-router]=gjallarhorn)
 declare -A summaries=(
@@ -25,9 +23,24 @@ put_gz() { # DESTINATION
   chmod 644 "$tree/$1"
 }
 
-# Man page and completions are made by the program itself, so it has to run here: that of amd64 describes all architectures.
-manual() { # PACKAGE
-  local program=dist/${targets[amd64]}/$1
+# The path of a program that runs on this machine: one of those to be packed, or else one that is compiled for it.
+runnable() { # PACKAGE
+  local architecture program
+  for architecture in "${architectures[@]}"; do
+    program=dist/${targets[$architecture]}/$1
+    if "$program" --version >/dev/null 2>&1; then echo "$program" && return; fi
+  done
+  cargo build --locked --target-dir target -p gjallarhorn-exporter -p gjallarhorn-router && echo "target/debug/$1"
+}
+
+# Man page, completions, rules and dashboards are written by the program itself.
+generated() { # PACKAGE
+  local program
+  program=$(runnable "$1")
+  if [ "$1" = gjallarhorn-exporter ]; then
+    "$program" rules "$tree/usr/share/$1/rules" >/dev/null
+    "$program" dashboards "$tree/usr/share/$1/dashboards" >/dev/null
+  fi
   "$program" man | put_gz "usr/share/man/man1/$1.1.gz"
   "$program" completions bash | install -D -m 644 /dev/stdin "$tree/usr/share/bash-completion/completions/$1"
   "$program" completions zsh | install -D -m 644 /dev/stdin "$tree/usr/share/zsh/vendor-completions/_$1"
@@ -42,8 +55,8 @@ documents() { # PACKAGE
     sed 's/^$/./; s/^/ /' LICENSE-MIT
   } | install -D -m 644 /dev/stdin "$tree/usr/share/doc/$1/copyright"
   {
-    printf '%s (%s) stable; urgency=medium\n\n  * See https://github.com/gjallarhorn/gjallarhorn/blob/main/CHANGELOG.md\n\n' "$1" "$version"
-    printf ' -- Gjallarhorn <gjallarhorn@users.noreply.github.com>  %s\n' "$(LC_ALL=C date -uRd "@$SOURCE_DATE_EPOCH")"
+    printf '%s (%s) stable; urgency=medium\n\n  * See CHANGELOG.md in the sources.\n\n' "$1" "$version"
+    printf ' -- %s  %s\n' "$maintainer" "$(LC_ALL=C date -uRd "@$SOURCE_DATE_EPOCH")"
   } | put_gz "usr/share/doc/$1/changelog.gz"
 }
 
@@ -51,21 +64,20 @@ control() { # PACKAGE ARCHITECTURE
   local script
   mkdir "$tree/DEBIAN"
   for script in postinst prerm postrm; do
-    sed "s/@PACKAGE@/$1/g; s/@STATE@/${states[$1]}/g; s/@USER@/${users[$1]}/g" "deploy/debian/$script" >"$tree/DEBIAN/$script"
+    sed "s/@PACKAGE@/$1/g; s/@CONFIG@/${1#gjallarhorn-}.yaml/g; s/@STATE@/${states[$1]}/g; s/@USER@/${users[$1]}/g" \
+      "deploy/debian/$script" >"$tree/DEBIAN/$script"
     chmod 755 "$tree/DEBIAN/$script"
   done
-  (cd "$tree" && find etc -type f -printf '/%p\n') >"$tree/DEBIAN/conffiles"
   (cd "$tree" && find usr -type f -print0 | sort -z | xargs -0 md5sum) >"$tree/DEBIAN/md5sums"
   cat >"$tree/DEBIAN/control" <<CONTROL
 Package: $1
 Version: $version
 Architecture: $2
-Maintainer: Gjallarhorn <gjallarhorn@users.noreply.github.com>
+Maintainer: $maintainer
 Installed-Size: $(du -sk --apparent-size "$tree/usr" "$tree/etc" | awk '{ n += $1 } END { print n }')
 Depends: init-system-helpers (>= 1.54~), passwd, systemd
 Section: net
-Priority: optional
-Homepage: https://github.com/gjallarhorn/gjallarhorn
+Priority: optional$homepage
 Description: ${summaries[$1]}
  One static program without dependencies, started as a service that has no
  rights of root. It works without configuration.
@@ -78,19 +90,15 @@ pack() { # PACKAGE ARCHITECTURE
   trap 'rm -rf "$tree"' EXIT
   put 755 "dist/${targets[$2]}/$1" "usr/bin/$1"
   put 644 "deploy/systemd/$1.service" "usr/lib/systemd/system/$1.service"
-  put 644 "deploy/debian/${1#gjallarhorn-}.yaml" "etc/gjallarhorn/${1#gjallarhorn-}.yaml"
+  put 644 "deploy/debian/${1#gjallarhorn-}.yaml" "usr/share/$1/${1#gjallarhorn-}.yaml"
+  mkdir -p "$tree/etc/gjallarhorn"
   if [ "$1" = gjallarhorn-router ]; then
     put 644 deploy/debian/sysusers.conf "usr/lib/sysusers.d/$1.conf"
     put 644 rules/inhibitions.yaml "usr/share/$1/inhibitions.yaml"
   fi
-  if [ "$1" = gjallarhorn-exporter ]; then
-    install -D -m 644 -t "$tree/usr/share/$1/rules" rules/essential/*.yaml
-    install -D -m 644 -t "$tree/usr/share/$1/rules/house" rules/house/*.yaml
-    install -D -m 644 -t "$tree/usr/share/$1/rules/optional" rules/optional/*.yaml
-  fi
   printf '%s: %s\n' "$1" statically-linked-binary "$1" 'embedded-library libyaml *' |
     install -D -m 644 /dev/stdin "$tree/usr/share/lintian/overrides/$1"
-  manual "$1"
+  generated "$1"
   documents "$1"
   control "$1" "$2"
   find "$tree" -type d -exec chmod 755 {} +
@@ -101,6 +109,8 @@ pack() { # PACKAGE ARCHITECTURE
 }
 
 [ $# -gt 0 ] || set -- amd64 arm64
+architectures=("$@")
+umask 022
 for architecture; do
   for package in gjallarhorn-exporter gjallarhorn-router; do pack "$package" "$architecture"; done
 done

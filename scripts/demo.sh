@@ -38,7 +38,8 @@ run_incident() {
 }
 
 scripts/setup.sh build peers guest
-cargo build --locked --quiet -p gjallarhorn-exporter -p gjallarhorn-router
+say "Compiling the exporter and the router. The first time this takes some minutes."
+cargo build --locked -p gjallarhorn-exporter -p gjallarhorn-router
 prepare yes
 trap 'rig stop "$guest"; stop_all' EXIT
 rm -rf "$guest"

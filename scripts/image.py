@@ -16,13 +16,13 @@ import subprocess
 import sys
 import tarfile
 import zoneinfo
-from datetime import UTC, datetime
+from datetime import datetime, timezone
 from pathlib import Path
 
 TOP = Path(__file__).resolve().parent.parent
 TARGETS = {"amd64": "x86_64-unknown-linux-musl", "arm64": "aarch64-unknown-linux-musl"}
 NOBODY = 65534
-SOURCE = "https://github.com/gjallarhorn/gjallarhorn"
+SOURCE = os.environ.get("GJALLARHORN_HOME")
 # Description, port, state folder, and arguments.
 PROGRAMS = {
     "gjallarhorn-exporter": ("Prometheus exporter for ZFS, Raspberry Pi, MicroK8s and backups", 19134, "var/lib/gjallarhorn", ["serve"]),
@@ -30,7 +30,7 @@ PROGRAMS = {
                            ["serve", "--web.listen-address=:19193"]),
 }
 # As in the values of the Helm chart.
-REGISTRY = "ghcr.io/gjallarhorn"
+REGISTRY = "localhost/gjallarhorn"
 MANIFEST = "application/vnd.oci.image.manifest.v1+json"
 INDEX = "application/vnd.oci.image.index.v1+json"
 
@@ -82,14 +82,14 @@ def platform(image: Image, program: str, architecture: str, version: str) -> dic
     binary = (TOP / "dist" / TARGETS[architecture] / program).read_bytes()
     folders = [("/".join(state.split("/")[:depth]), 0o755, 0, None) for depth in (1, 2)]
     layer = image.tar([(program, 0o755, 0, binary), *folders, (state, 0o700, NOBODY, None), *time_zones()])
-    created = datetime.fromtimestamp(image.time, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+    created = datetime.fromtimestamp(image.time, timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
     labels = {"title": program, "description": about, "version": version, "source": SOURCE, "licenses": "MIT OR Apache-2.0",
-              "revision": output("git", "rev-parse", "HEAD")}
+              "revision": os.environ.get("GJALLARHORN_COMMIT") or output("git", "rev-parse", "HEAD")}
     config = image.json({
         "architecture": architecture, "os": "linux", "created": created,
         "config": {"User": f"{NOBODY}:{NOBODY}", "Entrypoint": [f"/{program}"], "Cmd": arguments, "WorkingDir": "/",
                    "ExposedPorts": {f"{port}/tcp": {}}, "Volumes": {f"/{state}": {}},
-                   "Labels": {f"org.opencontainers.image.{key}": value for key, value in labels.items()}},
+                   "Labels": {f"org.opencontainers.image.{key}": value for key, value in labels.items() if value}},
         "rootfs": {"type": "layers", "diff_ids": [f"sha256:{hashlib.sha256(layer).hexdigest()}"]},
         "history": [{"created": created, "created_by": "scripts/image.py"}],
     }, "application/vnd.oci.image.config.v1+json")

@@ -24,7 +24,8 @@ discovered() {
 }
 
 scripts/setup.sh build peers
-cargo build --locked --quiet -p gjallarhorn-exporter -p gjallarhorn-router
+say "Compiling the exporter and the router. The first time this takes some minutes."
+cargo build --locked -p gjallarhorn-exporter -p gjallarhorn-router
 if [ -n "${INCIDENT:-}" ]; then
   prepare yes
   set_state healthy

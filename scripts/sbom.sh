@@ -1,14 +1,12 @@
 #!/bin/bash
 # sbom.sh: list all crates in each program, with versions, licences and checksums: dist/PROGRAM_VERSION.cdx.json (CycloneDX).
 # The same sources give the same bytes. cargo-cyclonedx is compiled into the cache, which takes some minutes the first time.
-# shellcheck source=scripts/lib.sh
-. "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+# shellcheck source=scripts/release.sh
+. "$(dirname "${BASH_SOURCE[0]}")/release.sh"
 tool=$GJALLARHORN_CACHE/cargo-cyclonedx
-version=$(sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml | head -1)
-SOURCE_DATE_EPOCH=$(git log -1 --format=%ct)
-export SOURCE_DATE_EPOCH PATH=$tool/bin:$PATH
+export PATH=$tool/bin:$PATH
 
-[ -x "$tool/bin/cargo-cyclonedx" ] || cargo install --quiet --locked --root "$tool" cargo-cyclonedx@0.5.10
+[ -x "$tool/bin/cargo-cyclonedx" ] || cargo install --debug --locked --root "$tool" cargo-cyclonedx@0.5.10
 mkdir -p dist
 # It writes a file next to the Cargo.toml of each crate in the workspace.
 trap 'find alert-router common exporters fuzz tests -name "*.cdx.json" -delete' EXIT

@@ -5,7 +5,6 @@
 # copying memory is three times slower. Zig and cargo-zigbuild are downloaded from PyPI into the cache.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-export CARGO_TERM_COLOR=never
 targets=("$@")
 [ $# -gt 0 ] || targets=(x86_64-unknown-linux-musl aarch64-unknown-linux-musl)
 zig=$GJALLARHORN_CACHE/zig-0.17.1
@@ -14,13 +13,13 @@ zig=$GJALLARHORN_CACHE/zig-0.17.1
 tools() {
   [ ! -e "$zig/whole" ] || return 0
   python3 -m venv --clear "$zig" 2>/dev/null || fail "Python's venv is missing. Run: apt-get install -y python3-venv" 69
-  "$zig/bin/pip" --quiet install ziglang==0.17.1 cargo-zigbuild==0.24.0 >&2
+  "$zig/bin/pip" --disable-pip-version-check install ziglang==0.17.1 cargo-zigbuild==0.24.0 >&2
   touch "$zig/whole"
 }
 
 targets_of_rust() {
   command -v rustup >/dev/null || return 0 # a distribution's Rust brings its targets as packages
-  rustup --quiet target add "$@" >&2
+  rustup target add "$@" >&2
 }
 
 build() { # TARGET
@@ -28,7 +27,7 @@ build() { # TARGET
   say "== $target"
   mkdir -p "dist/$target"
   for program in gjallarhorn-exporter gjallarhorn-router; do
-    PATH=$zig/bin:$PATH cargo zigbuild --locked --quiet --release --target "$target" -p "$program"
+    PATH=$zig/bin:$PATH cargo zigbuild --locked --release --target "$target" -p "$program"
     cp "target/$target/release/$program" "dist/$target/$program"
     is_static "dist/$target/$program"
     printf '%-30s %-22s %10d bytes\n' "$target" "$program" "$(stat -c %s "dist/$target/$program")"
@@ -48,5 +47,5 @@ PYTHON
 }
 
 tools
-targets_of_rust x86_64-unknown-linux-musl "${targets[@]}"
+targets_of_rust "${targets[@]}"
 for target in "${targets[@]}"; do build "$target"; done

@@ -125,6 +125,9 @@ prepare() { # FRESH: yes to delete the state of earlier runs
   free Prometheus 19090
   free Alertmanager 19093
   free router 19193
+  say "Getting Prometheus and Alertmanager, if they are not in $GJALLARHORN_CACHE yet."
+  tests/rig/peers/debian.sh prometheus >/dev/null
+  tests/rig/peers/debian.sh prometheus-alertmanager >/dev/null
   [ "$1" = no ] || rm -rf "$state"
   mkdir -p "$state"/{exporter,router,alertmanager,prometheus}
   [ -s "$state/token" ] || (umask 077; head -c 24 /dev/urandom | base64 >"$state/token")
