@@ -1,8 +1,8 @@
 # Each verb is one script; `make help` lists them.
-.PHONY: help run demo test prove bench lint package
+.PHONY: help run demo test test-system prove bench lint package
 
 help: ## this list
-	@sed -n 's/^\([a-z]*\):.*## /\1	/p' Makefile | expand -t 10
+	@sed -n 's/^\([a-z-]*\):.*## /\1	/p' Makefile | expand -t 14
 
 run: ## the whole chain on this machine, in the foreground (INCIDENT=1 plays an incident)
 	@scripts/run.sh
@@ -10,8 +10,11 @@ run: ## the whole chain on this machine, in the foreground (INCIDENT=1 plays an 
 demo: ## the same with a real pool in a virtual machine: a disk is pulled and put back
 	@scripts/demo.sh
 
-test: ## everything CI runs
+test: ## the tests that need only Rust and a C compiler
 	@scripts/test.sh
+
+test-system: ## the tests with real Prometheus, OpenZFS, dqlite, an emulated Pi and the charts; needs root
+	@scripts/test-system.sh
 
 prove: ## the long tests: every pool state on both OpenZFS versions, the newest peers (STEPS=REGEX selects some)
 	@scripts/prove.sh
@@ -19,8 +22,8 @@ prove: ## the long tests: every pool state on both OpenZFS versions, the newest 
 bench: ## side by side with real peers; results in benches/results
 	@scripts/bench.sh
 
-lint: ## formatting, clippy, shellcheck
+lint: ## formatting, clippy, cargo-deny, ruff, mypy, shellcheck, actionlint
 	@scripts/lint.sh
 
-package: ## static programs, Debian packages and container images for amd64 and arm64, in dist
-	@scripts/static-build.sh && scripts/deb.sh && scripts/image.py && scripts/sbom.sh && cd dist && sha256sum *.deb *.tar *.json >SHA256SUMS
+package: ## static programs, Debian packages and container images for amd64 and arm64, in dist (ARCH=arm64 for one)
+	@scripts/package.sh $(ARCH)

@@ -13,6 +13,7 @@ shift || true
 seeds() { # TARGET
   case $1 in
     webhook) ls alert-router/engine/fixtures/webhooks/*.json ;;
+    journal) ls alert-router/engine/fixtures/format-1/* ;;
     pool_stats) ls common/zfs/fixtures/*/*/dev/zfs/*_stats ;;
     kstat) ls common/zfs/fixtures/*/healthy/proc/spl/kstat/zfs/*/{state,txgs} ;;
     s3_list) ls exporters/backup/fixtures/s3/*.xml fuzz/seeds/s3_list/* ;;

@@ -9,3 +9,9 @@ export GJALLARHORN_CACHE
 
 say() { printf '%s\n' "$@" >&2; }
 fail() { say "$1"; exit "${2:-1}"; }
+
+# Runs ignored tests with a profile of .config/nextest.toml. Fails if none is selected. --workspace selects the same features as
+# `make test`, so that nothing is compiled twice.
+ignored_tests() { # PROFILE [ARGUMENT...]
+  tests/rig/peers/conda.sh cargo-nextest nextest run --locked --workspace --run-ignored only --profile "$@"
+}

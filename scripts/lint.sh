@@ -1,12 +1,17 @@
 #!/bin/bash
-# lint.sh: formatting, clippy and shellcheck over everything; any finding fails.
+# lint.sh: check Rust, its dependencies, Python, shell, workflows and units; any finding fails.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-scripts/setup.sh build lint
+scripts/setup.sh conda build lint
+tool() { tests/rig/peers/conda.sh "$@"; }
 cargo fmt --all --check
-cargo clippy --locked --workspace --all-targets --quiet -- -D warnings
-# The test `main` is not part of --all-targets.
-cargo clippy --locked --workspace --test main --quiet -- -D warnings
+cargo clippy --locked --workspace --all-targets -- -D warnings
+tool cargo-deny --locked check licenses sources
+tool ruff check
+tool ruff format --check
+tool ruff check --show-files | grep '\.py$' | grep -vE '/(test_[^/]*|[^/]*_test|conftest)\.py$' |
+  xargs -d '\n' tests/rig/peers/conda.sh mypy --strict --follow-imports silent --python-version 3.10 --cache-dir target/mypy
+tool actionlint .github/workflows/*.yml
 mapfile -t shells < <(git ls-files | while read -r file; do
   if [ -f "$file" ] && head -n1 "$file" | grep -qE '^#!.*(bash|sh)$|^# shellcheck shell='; then echo "$file"; fi
 done)
@@ -14,4 +19,4 @@ shellcheck -x -P "$root" "${shells[@]}"
 for unit in deploy/systemd/*.service; do
   systemd-analyze security --offline=true --threshold=20 "$unit" >/dev/null 2>&1 || fail "$unit: exposure above 2.0"
 done
-echo "lint: formatting, clippy and ${#shells[@]} shell scripts are clean"
+echo "lint: no findings. Not checked: security advisories, which need the internet (cargo deny check advisories)"

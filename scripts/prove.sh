@@ -1,24 +1,44 @@
 #!/bin/bash
-# prove.sh: the long version of `make test`, with the newest Prometheus and Alertmanager, new recordings of every pool state on both
+# prove.sh: the long tests, with the newest Prometheus and Alertmanager, new recordings of every pool state on both
 # OpenZFS versions, and more cases for each property test. All steps take about four hours on two cores. `make prove STEPS=REGEX` only
-# runs the steps whose names match. The last result of each step is in benches/results/prove.md.
+# runs the steps whose names match. Each step is listed as passed, failed, or not run and why; benches/results/prove.md has its last run.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 export CARGO_TERM_COLOR=never
-scripts/setup.sh build peers restic guest pi arm64 dqlite lint package
+scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package prove
 results=benches/results/prove.md
-passed=0 failed=0
+passed=0 failed=0 listed=()
 fuzz=${FUZZ_SECONDS:-60}
 
-newest_peers() {
-  local program
-  for program in prometheus promtool alertmanager amtool node_exporter kube-state-metrics; do tests/rig/peers/newest.sh "$program" || return; done
-  tests/rig/peers/velero.sh version --client-only && tests/rig/peers/kopia.sh --version
+# Ignored tests, one at a time and with their output.
+tests() { # FILTERSET [NAME=VALUE...]
+  local -x GJALLARHORN_PEERS=debian "${@:2}"
+  ignored_tests long --no-capture -E "$1"
 }
 
-# End-to-end tests, one at a time, with the versions that the environment variable selects.
-scenes() { # NAME=VALUE [FILTER...]
-  env "$1" cargo test --locked --workspace --test main --no-fail-fast -- --test-threads=1 "${@:2}"
+# A lost disk reaches Discord through the programs in a folder, with the rules that they write.
+installed() { # FOLDER
+  tests 'test(/^chain::/)' GJALLARHORN_PROGRAMS="$1"
+}
+
+cargo_install() {
+  local folder=$GJALLARHORN_CACHE/installed
+  (cd / && cargo install --locked --git "file://$root" --root "$folder" --target-dir "$folder/target" gjallarhorn-exporter gjallarhorn-router) &&
+    installed "$folder/bin"
+}
+
+# Builds each release from the history of this repository, and upgrades from the running programs.
+releases() {
+  local release folder=$GJALLARHORN_CACHE/releases
+  for release in tests/suite/fixtures/releases/*/; do
+    release=$(basename "$release")
+    [ -d "$folder/$release/bin" ] || (
+      mkdir -p "$folder/$release" && git archive "$release" | tar -xm -C "$folder/$release" && cd "$folder/$release" &&
+        cargo build --locked --target-dir ../target -p gjallarhorn-exporter -p gjallarhorn-router &&
+        install -D -t bin ../target/debug/gjallarhorn-{exporter,router}
+    ) || return
+  done
+  tests 'test(/^releases::live::/)' GJALLARHORN_RELEASES="$folder"
 }
 
 properties() {
@@ -48,27 +68,20 @@ packages() {
   make package && first=$(sha256sum dist/*.deb dist/*.tar) && scripts/deb.sh && scripts/image.py &&
     sha256sum --check --quiet <<<"$first" &&
     lintian --allow-root --fail-on error,warning dist/*.deb &&
-    dpkg --install dist/*_"$(dpkg --print-architecture)".deb && gjallarhorn-router --version &&
+    dpkg --install dist/*_"$(dpkg --print-architecture)".deb && installed /usr/bin &&
     dpkg --purge gjallarhorn-exporter gjallarhorn-router && [ ! -e /etc/gjallarhorn ] && ! getent passwd gjallarhorn
-}
-
-# Installs the packages in virtual machines, and prints what a person sees there.
-installation() { # NAME=VALUE TEST
-  env "$1" cargo test --locked --workspace --test main "$2" -- --nocapture
 }
 
 # Tests every state of a real dqlite cluster, and stops each node in each state. Writes the tables in benches/results/quorum.md.
 clusters() { # SUITE
   tests/rig/dqlite/build.sh "$1" &&
-    GJALLARHORN_DQLITE=$1 GJALLARHORN_QUORUM=all GJALLARHORN_QUORUM_RESULTS=$root/benches/results/quorum.md \
-      cargo test --locked --workspace --test main quorum:: -- --nocapture --test-threads=1
+    tests 'test(/^quorum::/)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM=all GJALLARHORN_QUORUM_RESULTS="$root/benches/results/quorum.md"
 }
 
 # Random faults on real clusters: 500 steps, or RANDOM_STEPS. Stops each node that the exporter says can be stopped.
 random_faults() { # SUITE
   tests/rig/dqlite/build.sh "$1" &&
-    GJALLARHORN_DQLITE=$1 GJALLARHORN_QUORUM_STEPS=$((${RANDOM_STEPS:-500} / 4)) GJALLARHORN_QUORUM_SEED=$(date +%Y%m%d) \
-      cargo test --locked --workspace --test main quorum::random -- --nocapture
+    tests 'test(/^quorum::random/)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM_STEPS=$((${RANDOM_STEPS:-500} / 4)) GJALLARHORN_QUORUM_SEED="$(date +%Y%m%d)"
 }
 
 # Replaces the row of a step in the results, or adds it.
@@ -82,12 +95,31 @@ record() { # NAME ROW
   mv "$results.new" "$results"
 }
 
-step() { # NAME COMMAND...
-  local from=$SECONDS word=passed
-  [[ $1 =~ ${STEPS:-} ]] || return 0
+# Prints why a step cannot run: a variable is not set, or a file is missing.
+lacking() { # VARIABLE|PATH...
+  local need
+  for need; do
+    case $need in
+      */*) compgen -G "$need" >/dev/null || printf ' no %s;' "$need" ;;
+      *) [ -n "${!need:-}" ] || printf ' %s is not set;' "$need" ;;
+    esac
+  done
+}
+
+step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
+  local from=$SECONDS word=passed why needed
+  read -ra needed <<<"${needs:-}"
+  why=$(lacking "${needed[@]}")
+  [[ $1 =~ ${STEPS:-} ]] || why=${why:-' not selected'}
+  if [ -n "$why" ]; then
+    listed+=("not run  $1:${why%;}")
+    grep -qF "| $1 |" "$results" || record "$1" "| $1 | not run:${why%;} | | | |"
+    return
+  fi
   say "== $1"
   "${@:2}" >&2 || word=FAILED
   if [ $word = passed ]; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
+  listed+=("$word   $1")
   record "$1" "| $1 | $word | $((SECONDS - from)) s | $(date -u +%F) | $(git describe --always --exclude '*' --dirty) |"
 }
 
@@ -96,21 +128,34 @@ if [ -z "${STEPS:-}" ] || [ ! -e "$results" ]; then
   printf '%s\n' '# The long tests' '' "The last run of each step of \`make prove\`, on $(nproc) cores with $(uname -sr)." '' \
     '| step | result | took | date | commit |' '|---|---|---|---|---|' >"$results"
 fi
+node='/sys/fs/cgroup/memory dist/*.oci.tar'
+operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
+needs=./.git step 'upgrades from the running releases' releases
+needs=./.git step 'cargo install' cargo_install
 step 'packages' packages
-step 'the packages on Debian 13' installation GJALLARHORN_GUEST=trixie guest::install::
-step 'the packages on Debian 12' installation GJALLARHORN_GUEST=bookworm guest::install::
-step 'the packages on a Raspberry Pi' installation GJALLARHORN_GUEST=trixie pi::install::
-step 'newest peers built' newest_peers
-step 'every scene, newest Prometheus and Alertmanager' scenes GJALLARHORN_PEERS=newest --skip kubernetes:: --skip backup::minio:: --skip backup::velero:: --skip charts::
-step 'the 25 most common troubles' scenes GJALLARHORN_PEERS=debian troubles:: healthy_cluster::
-step 'a quiet fortnight' scenes GJALLARHORN_DAYS=14 fortnight::nothing_rings
-step '3,072 snapshots of restic' env GJALLARHORN_DOUBLINGS=8 cargo test --locked --workspace --test restic many_snapshots
-step 'backups, Helm, Flux, Argo CD and Sealed Secrets on real Kubernetes' scenes GJALLARHORN_PEERS=newest kubernetes::
-step 'a backup of Velero, read and restored' scenes GJALLARHORN_PEERS=newest backup::velero::
-step 'the Helm chart and the home cluster on a real Kubernetes API server' scenes GJALLARHORN_PEERS=newest charts::
-step 'backups on MinIO, with least rights' scenes GJALLARHORN_PEERS=newest backup::minio::
-step 'the pools on OpenZFS 2.1' scenes GJALLARHORN_GUEST=bookworm guest::
-step 'a disk that goes and comes back 20 times' scenes GJALLARHORN_DISK_RETURNS=20 guest::a_returned_disk
+needs='dist/*_amd64.deb' step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
+needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
+needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
+# Everything that has no step of its own, so that no ignored test is left out.
+step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
+  'not test(/^(kubernetes|charts|releases::live|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
+  GJALLARHORN_PEERS=newest
+step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
+needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
+needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
+step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
+step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOUBLINGS=8
+step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/)'
+needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
+needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::chart::/)'
+needs=$operator step 'the operator on a Kubernetes node' tests 'test(/^kubernetes::/) - test(/^kubernetes::(chart|rights|secrets|argo_cd|flux)::/)'
+needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Argo CD and Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::(secrets|argo_cd)::/)'
+needs="$operator GJALLARHORN_SEALED_SECRETS GJALLARHORN_FLUX_CONTROLLERS" step 'Flux on a Kubernetes node' tests 'test(/^kubernetes::flux::/)'
+needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::velero|troubles::stores)::/)'
+needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
+step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
+step 'the pools on OpenZFS 2.1' tests 'test(/^guest::/) - test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
+step 'a disk that goes and comes back 20 times' tests 'test(/^guest::a_returned_disk/)' GJALLARHORN_DISK_RETURNS=20
 step 'properties, 20,000 cases each' properties
 step 'fuzz targets' scripts/fuzz.sh "$fuzz"
 step 'states of OpenZFS 2.3 recorded anew' states trixie
@@ -119,6 +164,6 @@ step "every state of a cluster, this machine's dqlite" clusters host
 step "every state of a cluster, Debian 13's dqlite" clusters trixie
 step "random faults on this machine's dqlite" random_faults host
 step "random faults on Debian 13's dqlite" random_faults trixie
-cat "$results"
-echo "$passed passed, $failed failed"
+printf '%s\n' "${listed[@]}"
+echo "$passed passed, $failed failed, $((${#listed[@]} - passed - failed)) not run"
 [ $((passed > 0 && failed == 0)) = 1 ]

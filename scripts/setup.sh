@@ -2,8 +2,10 @@
 # setup.sh GROUP...: install the packages that a command needs, if they are missing. Uses apt as root or with sudo without a
 # password. Otherwise prints the command to run and exits with 69.
 #
+#   root    nothing is installed: ends with 77 unless this is root
+#   conda   nothing is installed: names micromamba if it is missing
 #   build   compile and link: a C compiler (SQLite and ring are C inside)
-#   peers   Prometheus, Alertmanager, postfix, rclone: unpacked into the cache, never installed; rsync, for the tests of backups
+#   peers   Prometheus, Alertmanager, postfix: unpacked into the cache, never installed; rsync, for the tests of backups
 #   guest   a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
 #   restic  the restic of two Debian releases: unpacked into the cache, never installed
@@ -11,14 +13,17 @@
 #   lint    rustfmt, clippy, shellcheck
 #   arm64   compile and link for arm64, and run the programs under qemu's user emulation
 #   fuzz    the C++ compiler for libFuzzer
-#   package Python, to download the C compiler and linker for static builds into the cache; lintian
+#   package Python, to download the C compiler and linker for static builds into the cache
+#   prove   lintian, git, curl
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
 # For each package, a command or file that shows that it is installed, and the package.
 needs() {
   case $1 in
-    build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' ;;
+    root | conda) ;;
+    prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' ;;
+    build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' '/usr/share/zoneinfo/UTC tzdata' ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \
         'rsync rsync'
@@ -45,7 +50,7 @@ needs() {
       ;;
     fuzz) echo 'g++ g++' ;;
     package)
-      printf '%s\n' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' 'dpkg-deb dpkg' 'lintian lintian' '/usr/share/zoneinfo/UTC tzdata'
+      printf '%s\n' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' 'dpkg-deb dpkg'
       ;;
     *) fail "setup.sh: unknown group $1" 64 ;;
   esac
@@ -108,6 +113,12 @@ board_target() {
   rustup --quiet target add aarch64-unknown-linux-musl >&2
 }
 
+for group; do
+  case $group in
+    root) [ "$(id -u)" = 0 ] || fail "These tests need root, for namespaces and mounts. CONTRIBUTING.md has the command." 77 ;;
+    conda) command -v micromamba >/dev/null || fail "micromamba is missing. Install it from https://mamba.readthedocs.io, then try again." 69 ;;
+  esac
+done
 rust
 mapfile -t packages < <(missing "$@" | sort -u)
 [ ${#packages[@]} -eq 0 ] || install "${packages[@]}"

@@ -3,7 +3,7 @@
 # order must be possible, the versions must be those in README.md, and Alertmanager and the Helm chart must accept their values.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
-tools=$(tests/rig/peers/helm.sh)
+tools=$(tests/rig/peers/manifests.sh)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 python() { "$tools/python/bin/python" "$@"; }

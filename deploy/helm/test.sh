@@ -4,7 +4,7 @@
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
 chart=deploy/helm/gjallarhorn
-tools=$(tests/rig/peers/helm.sh)
+tools=$(tests/rig/peers/manifests.sh)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -47,3 +47,7 @@ for values in "$chart"/ci/*.yaml; do
 done
 ! helm template "$chart" --set exporter.privilegd=true >/dev/null 2>&1 || fail "a misspelt value is accepted"
 ! helm template "$chart" --set router.nodePort=30193 >/dev/null 2>&1 || fail "the router is opened to the network without a token"
+images=$(helm template "$chart" | grep ' image: '; helm template "$chart" --set image.registry=ghcr.io/gjallarhorn | grep ' image: ')
+! grep -v ' image: localhost/' <<<"$images" || fail "an image is pulled from a registry that nobody named"
+[[ $(helm template "$chart" --set router.config.external_url=http://pi.lan) == *'"http://pi.lan/runbooks/'* ]] ||
+  fail "no dashboard links to the router's runbooks"

@@ -3,7 +3,7 @@
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
 here=deploy/kustomize
-tools=$(tests/rig/peers/helm.sh)
+tools=$(tests/rig/peers/manifests.sh)
 
 chart() { # HELM ARGUMENTS...: a part of the chart. Kustomize, and not Helm, manages what is applied.
   "$tools/helm" template gjallarhorn deploy/helm/gjallarhorn --namespace gjallarhorn \

@@ -31,12 +31,14 @@ fn check(page: &str) -> Output {
 }
 
 #[test]
+#[ignore = "needs promtool"]
 fn promtool_takes_the_golden_page() {
     let output = check(&everything::page());
     assert!(output.status.success() && output.stderr.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 
 #[test]
+#[ignore = "needs promtool"]
 fn promtool_refuses_a_counter_without_total() {
     let output = check("# HELP reads Reads.\n# TYPE reads counter\nreads 1\n");
     let words = [output.stdout, output.stderr].concat();

@@ -176,6 +176,7 @@ fn sorted(mut items: BTreeMap<String, Vec<Backup>>) -> BTreeMap<String, Vec<Back
 }
 
 #[test]
+#[ignore = "needs restic"]
 fn everything_is_as_restic_lists_it() {
     for version in ["1", "2"] {
         let repository = Repository::new(version);
@@ -203,6 +204,7 @@ fn everything_is_as_restic_lists_it() {
 
 /// `GJALLARHORN_DOUBLINGS=8` makes 3,072 snapshots, as `make prove` does.
 #[test]
+#[ignore = "needs restic"]
 #[expect(clippy::disallowed_methods, reason = "the long proof asks for more snapshots")]
 fn many_snapshots_are_as_restic_lists_them() {
     let doublings = std::env::var("GJALLARHORN_DOUBLINGS").map_or(2, |text| text.parse().unwrap());
@@ -220,6 +222,7 @@ fn many_snapshots_are_as_restic_lists_them() {
 }
 
 #[test]
+#[ignore = "needs restic"]
 fn a_killed_backup_and_a_damaged_snapshot_are_seen() {
     let repository = Repository::new("2");
     repository.restic(NEW, &["backup", "--host", "odin", "a"]);
@@ -241,6 +244,7 @@ fn a_killed_backup_and_a_damaged_snapshot_are_seen() {
 
 /// The test runs itself again, where the folder is mounted read-only.
 #[test]
+#[ignore = "needs restic"]
 fn a_repository_is_read_on_a_read_only_mount() {
     const FOLDER: &str = "GJALLARHORN_TEST_FOLDER";
     const MOUNT: &str = r#"mount --bind "$1" "$1" && mount -o remount,bind,ro "$1" && shift && exec "$@""#;
@@ -255,7 +259,11 @@ fn a_repository_is_read_on_a_read_only_mount() {
     repository.read(PASSWORD, Timestamp::MAX).unwrap();
     let mut again = Command::new("unshare");
     again.args(["--map-root-user", "--mount", "sh", "-c", MOUNT, "sh"]).arg(repository.0.path());
-    again.arg(std::env::current_exe().unwrap()).args(["--exact", "a_repository_is_read_on_a_read_only_mount"]);
+    again.arg(std::env::current_exe().unwrap()).args([
+        "--ignored",
+        "--exact",
+        "a_repository_is_read_on_a_read_only_mount",
+    ]);
     let output = again.env(FOLDER, repository.0.path()).output().unwrap();
     let log = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success() && log.contains("1 passed"), "{log}{}", String::from_utf8_lossy(&output.stderr));

@@ -61,6 +61,7 @@ fn names(store: &mut dyn Store, folder: &str) -> Vec<(String, u64, Option<i64>)>
 }
 
 #[test]
+#[ignore = "needs rclone"]
 fn a_repository_on_a_rest_server_is_read() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     let server = Rclone::serve("restic", folder.path(), &["--user", "odin", "--pass", SECRET]).unwrap();
@@ -77,6 +78,7 @@ fn a_repository_on_a_rest_server_is_read() {
 }
 
 #[test]
+#[ignore = "needs rclone"]
 fn a_repository_in_a_bucket_is_read() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     let server = s3(&folder, &[]);
@@ -113,6 +115,7 @@ fn with_tls(folder: &TempDir, own: &TempDir, is_ca: IsCa) -> (Rclone, String) {
 }
 
 #[test]
+#[ignore = "needs rclone"]
 fn a_private_certificate_is_trusted_with_ca_file() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     let ca_file = own.path().join("ca.pem");
@@ -136,6 +139,7 @@ fn a_private_certificate_is_trusted_with_ca_file() {
 }
 
 #[test]
+#[ignore = "needs rclone"]
 fn dumps_are_listed_but_not_downloaded() {
     let (folder, own) = (served(), tempfile::tempdir().unwrap());
     for day in 1..=1005 {
@@ -168,6 +172,7 @@ fn dumps_are_listed_but_not_downloaded() {
 
 /// The access key needs `s3:ListBucket` and `s3:GetObject`, and nothing below `data` and `index`.
 #[test]
+#[ignore = "needs rclone"]
 fn a_repository_is_read_with_lists_and_gets_only() {
     let (folder, own) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let recorded = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/restic/0.18-v2");

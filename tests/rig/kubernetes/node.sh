@@ -21,7 +21,7 @@ conda() { "$peers/conda.sh" which "$1"; }
 programs() {
   local package program tools
   mkdir -p "$folder/bin"
-  for program in etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet kubectl coredns flux argocd valkey-server; do
+  for program in etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet kubectl helm kubeseal coredns flux argocd valkey-server; do
     ln -s "$(conda "$program")" "$folder/bin/"
   done
   for package in containerd runc conntrack busybox-static containernetworking-plugins iptables; do
@@ -33,7 +33,6 @@ programs() {
   done
   ln -s "$tools"/usr/lib/*-linux-gnu "$folder/lib"
   ln -s "$("$peers/debian.sh" containernetworking-plugins)/usr/lib/cni" "$folder/plugins"
-  ln -s "$("$peers/helm.sh")/helm" "$folder/bin/helm"
 }
 
 certificate() { # NAME SUBJECT [ALTERNATIVE-NAMES]: with a kubeconfig that uses it

@@ -1,8 +1,8 @@
 #!/bin/bash
 # peer.sh PROGRAM ARG...: run a real peer as Debian built it, unpacked into the cache when it is not there yet.
 #
-# PROGRAM: prometheus, promtool, alertmanager, amtool, node_exporter. With GJALLARHORN_PEERS=newest the newest releases that
-# newest.sh built are run instead. The program replaces this process. Give absolute paths: the two daemons of Debian run in a
+# PROGRAM: prometheus, promtool, alertmanager, amtool, node_exporter. With GJALLARHORN_PEERS=newest those of Debian
+# unstable are run instead. The program replaces this process. Give absolute paths: the two daemons of Debian run in a
 # folder of their own.
 set -euo pipefail
 # serve ROOT PROGRAM ARG...: where the program looks for its pages (debian.sh says why)
@@ -11,14 +11,14 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 [ $# -ge 1 ] || { sed -n '2,5s/^# \{0,1\}//p' "$0" >&2; exit 64; }
 program=$1
 shift
-if [ "${GJALLARHORN_PEERS:-debian}" = newest ]; then
-  exec "$("$here/newest.sh" "$program")" "$@"
-fi
+suite=() promtool=prometheus
+[ "${GJALLARHORN_PEERS:-debian}" != newest ] || { suite=(sid) promtool=promtool; }
+unpacked() { "$here/debian.sh" "$1" "${suite[@]}"; }
 case $program in
-  prometheus) serve "$("$here/debian.sh" prometheus)" prometheus "$@" ;;
-  promtool) root=$("$here/debian.sh" prometheus); exec "$root/usr/bin/promtool" "$@" ;;
-  alertmanager) serve "$("$here/debian.sh" prometheus-alertmanager)" prometheus-alertmanager "$@" ;;
-  amtool) root=$("$here/debian.sh" prometheus-alertmanager); exec "$root/usr/bin/amtool" "$@" ;;
-  node_exporter) root=$("$here/debian.sh" prometheus-node-exporter); exec "$root/usr/bin/prometheus-node-exporter" "$@" ;;
+  prometheus) serve "$(unpacked prometheus)" prometheus "$@" ;;
+  promtool) root=$(unpacked $promtool); exec "$root/usr/bin/promtool" "$@" ;;
+  alertmanager) serve "$(unpacked prometheus-alertmanager)" prometheus-alertmanager "$@" ;;
+  amtool) root=$(unpacked prometheus-alertmanager); exec "$root/usr/bin/amtool" "$@" ;;
+  node_exporter) root=$(unpacked prometheus-node-exporter); exec "$root/usr/bin/prometheus-node-exporter" "$@" ;;
   *) echo "peer.sh: no recipe for $program" >&2; exit 64 ;;
 esac

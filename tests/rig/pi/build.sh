@@ -9,7 +9,7 @@
 # Packages: cpio debian-archive-keyring xz-utils, and Rust's target aarch64-unknown-linux-musl. GJALLARHORN_MIRROR overrides
 # the mirror of this machine's apt.
 set -euo pipefail
-export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$HOME/.cargo/bin LC_ALL=C
+export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:$PATH:$HOME/.cargo/bin LC_ALL=C
 target=aarch64-unknown-linux-musl
 
 # In the order of their dependencies: the USB network, character devices in user space, zram swap, the sensors.

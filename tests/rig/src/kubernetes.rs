@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -99,11 +99,8 @@ impl ApiServer {
     /// # Errors
     /// When their definitions cannot be had.
     pub fn define_backups(&self) -> Result<()> {
-        let files = Program::new("crds.sh", checkout().join("tests/rig/peers/crds.sh")).run(DOWNLOAD)?;
-        let files: String =
-            files.lines().filter(|line| line.starts_with('/')).map(|file| format!(" -f '{file}'")).collect();
-        ensure!(!files.is_empty(), "crds.sh printed no file");
-        self.shell(&format!("kubectl apply --server-side{files}\n{DEFINED}")).map(drop)
+        let folder = crate::peer::provide("manifests.sh", &[])?;
+        self.shell(&format!("kubectl apply --server-side -f '{folder}/backups'\n{DEFINED}")).map(drop)
     }
 }
 

@@ -1,4 +1,4 @@
-//! Programs of other projects. They are not installed, but unpacked or built in the cache by the scripts in `tests/rig/peers`.
+//! Programs of other projects. They are not installed, but unpacked into the cache by the scripts in `tests/rig/peers`.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -8,16 +8,25 @@ use anyhow::{Context, Result};
 use crate::place::checkout;
 use crate::process::Program;
 
-/// The first run of a script downloads or builds a program.
-const BUILD: Duration = Duration::from_secs(3600);
+/// The first run of a script downloads a program.
+const DOWNLOAD: Duration = Duration::from_secs(3600);
 
 /// Runs a script of `tests/rig/peers`, and returns the path that it prints.
 ///
 /// # Errors
-/// When the program cannot be downloaded or built.
+/// When the program cannot be downloaded.
 pub fn provide(script: &str, args: &[&str]) -> Result<String> {
-    let output = Program::new(script, checkout().join("tests/rig/peers").join(script)).args(args).run(BUILD)?;
+    let output = Program::new(script, checkout().join("tests/rig/peers").join(script)).args(args).run(DOWNLOAD)?;
     Ok(output.lines().last().with_context(|| format!("{script} printed no path"))?.to_owned())
+}
+
+/// The path in an environment variable, for a program that is in no package.
+///
+/// # Errors
+/// When the variable is not set.
+pub fn given(variable: &str) -> Result<String> {
+    let path = std::env::var_os(variable).and_then(|path| path.into_string().ok());
+    path.with_context(|| format!("{variable} is not set; tests/rig/peers/README.md says what it names"))
 }
 
 /// An unpacked package.

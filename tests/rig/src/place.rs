@@ -41,11 +41,15 @@ pub fn cache() -> PathBuf {
     home.join(".cache/gjallarhorn")
 }
 
-/// The path of one of our programs. Builds all programs at the first call in a test process.
+/// The path of one of our programs. Builds all programs at the first call in a test process, unless `GJALLARHORN_PROGRAMS`
+/// names a folder with installed ones.
 ///
 /// # Errors
 /// When cargo cannot build it, with the compiler's output.
 pub fn program(name: &str) -> Result<PathBuf> {
+    if let Some(folder) = std::env::var_os("GJALLARHORN_PROGRAMS") {
+        return Ok(Path::new(&folder).join(name));
+    }
     static BUILT: OnceLock<Result<(), String>> = OnceLock::new();
     let built = BUILT.get_or_init(|| build_programs().map_err(|error| format!("{error:#}")));
     if let Err(error) = built {

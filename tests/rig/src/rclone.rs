@@ -25,7 +25,11 @@ impl Rclone {
     /// # Errors
     /// When the program cannot be had or does not start.
     pub fn serve(protocol: &str, folder: &Path, options: &[&str]) -> Result<Self> {
-        let program = Program::new("rclone", checkout().join("tests/rig/peers/rclone.sh"));
+        let program = Program::new("rclone", checkout().join("tests/rig/peers/conda.sh")).args([
+            "rclone",
+            "--config",
+            "/dev/null",
+        ]);
         // What a test writes into the folder is seen at once.
         let program = program.env("RCLONE_DIR_CACHE_TIME", "0");
         let program = program.args(["serve", protocol, "-vv", "--addr", "127.0.0.1:0"]);

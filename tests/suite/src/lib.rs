@@ -3,7 +3,7 @@
 //! The library judges (texts and tables in, findings out), so that each check can be shown a planted mistake; the one
 //! test binary, `tests/main.rs`, lets it judge this checkout and drives the real programs.
 //!
-//! - [`house`]: arrows between crates, licences, versions, and what no source file may hold.
+//! - [`house`]: arrows between crates, versions, and what no source file may hold.
 //! - [`contract`]: rules against the family tables, alerts against the line on a locked phone.
 //! - [`healthy_cluster`]: two weeks of a healthy cluster, in which no alert may fire.
 //! - [`dashboards`]: from their source to Grafana's JSON, and the same contract for them.

@@ -7,13 +7,23 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 
 /// Folders that hold nothing written by hand.
-const LEFT_OUT: &[&str] = &["target", ".git", ".run", "fixtures", "node_modules"];
+const LEFT_OUT: &[&str] = &["target", ".git", ".state", "dist", "node_modules"];
 
 /// All files below `root` whose name ends in `ending`, sorted, as paths relative to it.
 ///
 /// # Errors
 /// When a folder cannot be read.
 pub fn files(root: &Path, ending: &str) -> Result<Vec<PathBuf>> {
+    let is_wanted =
+        |file: &PathBuf| file.to_string_lossy().ends_with(ending) && file.iter().all(|part| part != "fixtures");
+    Ok(with_fixtures(root)?.into_iter().filter(is_wanted).collect())
+}
+
+/// All files and links below `root`, also those in folders named `fixtures`.
+///
+/// # Errors
+/// When a folder cannot be read.
+pub fn with_fixtures(root: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut open = vec![root.to_path_buf()];
     while let Some(folder) = open.pop() {
@@ -24,7 +34,7 @@ pub fn files(root: &Path, ending: &str) -> Result<Vec<PathBuf>> {
                 if !LEFT_OUT.contains(&name.as_str()) {
                     open.push(entry.path());
                 }
-            } else if name.ends_with(ending) {
+            } else {
                 found.push(entry.path().strip_prefix(root)?.to_path_buf());
             }
         }

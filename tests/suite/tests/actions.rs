@@ -8,6 +8,7 @@ use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use serde_json::{Value, json};
 
 #[test]
+#[ignore = "needs Alertmanager"]
 fn a_person_acts_on_an_alert_with_the_links_of_its_message() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let alertmanager = Alertmanager::configured("{route: {receiver: none}, receivers: [{name: none}]}")?;
@@ -116,7 +117,7 @@ fn text(message: &Message) -> String {
 }
 
 /// The URLs of all buttons.
-fn links(message: &Message) -> Vec<String> {
+pub(crate) fn links(message: &Message) -> Vec<String> {
     let text = text(message);
     let urls = text.split("http://router.lan").skip(1).filter_map(|rest| rest.split(['"', '\\', ')', ' ']).next());
     urls.map(|path| format!("http://router.lan{path}")).collect()

@@ -97,6 +97,7 @@ fn documented(page: &str, section: &str) -> Result<String> {
 }
 
 #[test]
+#[ignore = "needs root, restic, rclone, rsync and Prometheus"]
 fn a_backup_that_stops_is_reported_and_a_file_can_be_restored() -> Result<()> {
     let photos = Photos::new()?;
     photos.backup()?;
@@ -122,6 +123,7 @@ fn a_backup_that_stops_is_reported_and_a_file_can_be_restored() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root, restic, rclone, rsync and Prometheus"]
 fn a_store_that_is_away_is_reported_until_it_is_back() -> Result<()> {
     let photos = Photos::new()?;
     photos.backup()?;
@@ -154,6 +156,7 @@ fn a_store_that_is_away_is_reported_until_it_is_back() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root, restic, rclone, rsync and Prometheus"]
 fn a_damaged_snapshot_is_removed_as_its_runbook_says() -> Result<()> {
     let photos = Photos::new()?;
     photos.backup()?;
@@ -175,6 +178,7 @@ fn a_damaged_snapshot_is_removed_as_its_runbook_says() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root, restic, rclone, rsync and Prometheus"]
 fn files_are_restored_from_a_copy_that_rsync_made() -> Result<()> {
     let folder = temporary()?;
     let path = |name: &str| folder.path().join(name);

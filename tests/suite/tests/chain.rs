@@ -5,6 +5,7 @@ use gjallarhorn_rig::chain::{Exporter, Machine, World};
 use gjallarhorn_suite::contract::line;
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn a_disk_goes_another_goes_and_all_is_well_again() -> Result<()> {
     let machine = Machine::new("2.3.9/healthy")?;
     let exporter = Exporter::start(&machine.root())?;
@@ -48,6 +49,7 @@ fn a_disk_goes_another_goes_and_all_is_well_again() -> Result<()> {
 
 /// Alertmanager has no inhibitions: the router knows which alerts explain which others.
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn two_lost_disks_are_one_message_that_lists_what_follows() -> Result<()> {
     let machine = Machine::new("2.3.9/healthy")?;
     let exporter = Exporter::start(&machine.root())?;

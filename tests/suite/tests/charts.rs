@@ -6,8 +6,8 @@ use gjallarhorn_rig::place::checkout;
 
 /// Defines the kinds of the Prometheus operator, Flux and the others.
 const DEFINE: &str = r#"
-tools=$("$checkout/tests/rig/peers/helm.sh")
-kubectl apply --server-side $(printf ' -f %s' $(ls "$tools"/crds/*.yaml | grep -v -e helmreleases -e fluxcd))
+tools=$("$checkout/tests/rig/peers/manifests.sh")
+kubectl apply --server-side $(printf ' -f %s' $(ls "$tools"/crds/*.yaml | grep -v fluxcd))
 "$checkout/tests/rig/peers/conda.sh" flux install --export | kubectl apply --server-side -f -
 kubectl wait --for condition=established --timeout=60s crd --all
 "#;
@@ -33,6 +33,7 @@ done
 "#;
 
 #[test]
+#[ignore = "needs a Kubernetes API server"]
 fn a_real_api_server_accepts_the_chart_and_the_home_cluster() -> Result<()> {
     let server = ApiServer::start()?;
     let checkout = format!("checkout='{}'\n", checkout().display());

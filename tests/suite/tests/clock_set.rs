@@ -24,6 +24,7 @@ fn alert(word: &str) -> Vec<u8> {
 
 /// The clock is a month behind after a power cut, and Discord had just asked for half a minute of silence.
 #[test]
+#[ignore = "needs libfaketime"]
 fn a_saved_rate_limit_does_not_outlive_a_clock_set_back() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let wiring = Wiring { settle: "0s", clock: Some("+0"), ..Wiring::default() }.to_discord(&peer);
@@ -52,6 +53,7 @@ fn a_saved_rate_limit_does_not_outlive_a_clock_set_back() -> Result<()> {
 
 /// In 1970 no certificate is valid. Once the time is set, the alert arrives without a restart and without a false delay.
 #[test]
+#[ignore = "needs libfaketime"]
 fn what_could_not_be_sent_in_1970_is_sent_once_the_clock_is_set() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let wiring = Wiring { settle: "0s", clock: Some("+0"), ..Wiring::default() };

@@ -17,6 +17,7 @@ fn run(name: &str, file: &str, text: &str, arguments: &[&str]) -> Result<(i32, S
 }
 
 #[test]
+#[ignore = "needs root"]
 fn the_configuration_in_etc_is_read_unless_another_is_named() -> Result<()> {
     for (name, file) in [("gjallarhorn-router", "router.yaml"), ("gjallarhorn-exporter", "exporter.yaml")] {
         let path = format!("/etc/gjallarhorn/{file}");

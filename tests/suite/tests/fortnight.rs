@@ -88,6 +88,7 @@ fn week(house: &mut Household, start: u64) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs promtool"]
 fn nothing_rings_at_night_and_nothing_is_critical_in_quiet_weeks() -> Result<()> {
     let days = std::env::var_os("GJALLARHORN_DAYS").map_or(Ok(1), |days| days.to_string_lossy().parse())?;
     let mut house = healthy(days * DAY, if days > 1 { 1 } else { 5 })?;
@@ -143,6 +144,7 @@ const FAULTS: [Fault; 16] = [
 ];
 
 #[test]
+#[ignore = "needs promtool"]
 fn each_fault_is_one_message_that_lists_its_consequences() -> Result<()> {
     let mut wrong = Vec::new();
     for (name, hosts) in FAULTS {

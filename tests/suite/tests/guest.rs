@@ -135,6 +135,7 @@ fn event_loop_does_not_block(odin: &ExporterGuest, ready: usize) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn the_notification_for_an_offline_disk_says_how_many_more_can_fail() -> Result<()> {
     let odin = ExporterGuest::start(|guest| guest.scenario(&["tank"]))?;
     let world = World::start(odin.port, "odin")?;
@@ -192,6 +193,7 @@ fn subject_of(mail: &Mail) -> String {
 
 /// The kernel reports a returned disk as ONLINE, and starts its resilver seconds later.
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_returned_disk_counts_after_its_resilver_and_the_module_can_be_unloaded() -> Result<()> {
     const REDUNDANCY: &str = "zfs_pool_redundancy_remaining";
     // The default configuration: a full report every two minutes while the pool is healthy.
@@ -230,6 +232,7 @@ fn a_returned_disk_counts_after_its_resilver_and_the_module_can_be_unloaded() ->
 }
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_suspended_pool_is_reported_within_two_scrapes_and_affects_no_other_pool() -> Result<()> {
     let odin = ExporterGuest::start(|guest| guest.scenario(&["tank"]).and_then(|()| guest.scenario(&["usb"])))?;
     let world = World::start(odin.port, "odin")?;
@@ -250,6 +253,7 @@ fn a_suspended_pool_is_reported_within_two_scrapes_and_affects_no_other_pool() -
 }
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_pool_that_hangs_is_reported_and_the_exporter_can_be_restarted() -> Result<()> {
     let odin = ExporterGuest::start(|guest| guest.scenario(&["tank"]).and_then(|()| guest.scenario(&["slow"])))?;
     odin.wait_for_sample("zfs_pool_size_bytes", &["slow"], |_| true)?;
@@ -295,6 +299,7 @@ fn stalled_pool_message(world: &World, wanted: impl Fn(&str) -> bool) -> Result<
 }
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_pool_that_cannot_be_opened_at_boot_is_reported_without_reading_its_properties() -> Result<()> {
     let odin = ExporterGuest::start(|guest| guest.scenario(&["boot_failure"]))?;
     let world = World::start(odin.port, "odin")?;

@@ -11,6 +11,7 @@ use gjallarhorn_suite::healthy_cluster;
 const TIMEOUT: Duration = Duration::from_secs(1200);
 
 #[test]
+#[ignore = "needs promtool"]
 fn nothing_rings_in_a_healthy_fortnight() -> Result<()> {
     let folder = temporary()?;
     let file = folder.path().join("fortnight.yaml");

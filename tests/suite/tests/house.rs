@@ -2,9 +2,7 @@
 
 use anyhow::Result;
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_rig::process::Program;
-use gjallarhorn_rig::wait::DEFAULT_TIMEOUT;
-use gjallarhorn_suite::house::{Graph, architecture, commands, licences, sources};
+use gjallarhorn_suite::house::{Graph, architecture, commands, sources};
 use gjallarhorn_suite::tree;
 
 #[test]
@@ -30,12 +28,6 @@ fn commands_in_documents_are_tested_and_name_what_exists() -> Result<()> {
 }
 
 #[test]
-fn all_licences_are_allowed() -> Result<()> {
-    assert_eq!(licences::not_allowed(&Graph::of_checkout()?), [""; 0]);
-    Ok(())
-}
-
-#[test]
 fn each_crate_has_one_version() -> Result<()> {
     assert_eq!(Graph::of_checkout()?.duplicate_versions(), [""; 0]);
     Ok(())
@@ -56,12 +48,28 @@ fn sources_have_no_forbidden_patterns_and_no_long_functions() -> Result<()> {
 #[test]
 fn no_symbolic_link_leads_out_of_the_repository() -> Result<()> {
     let root = checkout();
-    let files = Program::new("git", "git").args(["ls-files", "--stage"]).within(&root).run(DEFAULT_TIMEOUT)?;
-    let links = files.lines().filter(|line| line.starts_with("120000")).filter_map(|line| line.split('\t').nth(1));
-    for link in links {
-        let target = root.join(link).read_link()?;
+    for link in tree::with_fixtures(&root)?.into_iter().filter(|file| root.join(file).is_symlink()) {
+        let target = root.join(&link).read_link()?;
         let up = target.iter().filter(|part| *part == "..").count();
-        assert!(target.is_relative() && up <= link.matches('/').count(), "{link} leads to {}", target.display());
+        assert!(target.is_relative() && up < link.iter().count(), "{} leads to {}", link.display(), target.display());
     }
+    Ok(())
+}
+
+/// The project is published at neither address. These files only recognise what 0.1.0 left behind.
+#[test]
+fn nothing_leads_to_an_address_that_is_not_ours() -> Result<()> {
+    let root = checkout();
+    let has_address =
+        |text: String| ["github.com", "ghcr.io"].iter().any(|host| text.contains(&format!("{host}/gjallarhorn")));
+    let files = tree::files(&root, "")?.into_iter().filter(|file| tree::read(&root.join(file)).is_ok_and(has_address));
+    assert_eq!(
+        files.map(|file| file.display().to_string()).collect::<Vec<_>>(),
+        [
+            "alert-router/engine/src/render/links.rs",
+            "deploy/helm/gjallarhorn/templates/_helpers.tpl",
+            "deploy/helm/test.sh"
+        ]
+    );
     Ok(())
 }

@@ -73,6 +73,7 @@ impl Stage {
 }
 
 #[test]
+#[ignore = "needs root"]
 fn a_full_disk_is_no_reason_for_silence() -> Result<()> {
     let stage = Stage::start()?;
     stage.router.on_disk("head -c 8m /dev/zero >\"$1/filler\" 2>/dev/null; true")?;
@@ -83,6 +84,7 @@ fn a_full_disk_is_no_reason_for_silence() -> Result<()> {
 
 /// A file system with open files cannot be made read-only under them, so the router meets it when it starts.
 #[test]
+#[ignore = "needs root"]
 fn a_read_only_disk_is_no_reason_for_silence() -> Result<()> {
     let mut stage = Stage::start()?;
     stage.router.kill()?;

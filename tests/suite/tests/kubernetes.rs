@@ -16,9 +16,9 @@ use std::time::Duration;
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::kubernetes_node::Node;
-use gjallarhorn_rig::peer::{Package, provide};
+use gjallarhorn_rig::peer::{Package, given, provide};
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_rig::process::{Program, Running};
+use gjallarhorn_rig::process::Running;
 use gjallarhorn_rig::wait::until;
 use gjallarhorn_suite::runbook::{section, yaml_block};
 use gjallarhorn_suite::tree;
@@ -99,12 +99,11 @@ fn start_alertmanager(node: &Node) -> Result<()> {
 
 /// Installs Sealed Secrets with its own chart, and encrypts the secrets of the page into `folder`.
 fn seal_secrets(node: &Node, phone: &Peer, folder: &str) -> Result<()> {
-    let programs = provide("controllers.sh", &["sealed-secrets"])?;
+    let programs = given("GJALLARHORN_SEALED_SECRETS")?;
     node.add_image("localhost/controller:1", &Path::new(&programs).join("controller"), None)?;
     node.shell(&format!(
         "helm install sealed-secrets-controller '{programs}/sealed-secrets' -n kube-system --wait \\
            --set image.registry=localhost,image.repository=controller --set-string image.tag=1
-         PATH='{programs}':$PATH
          mkdir -p {folder} && cd {folder}
          {}",
         documented("## Sealed Secrets", phone)?
@@ -121,9 +120,9 @@ fn serve_git(node: &Node) -> Result<Running> {
 
 /// Makes the image `localhost/prometheus:1`, and a namespace for it.
 fn prepare_monitoring(node: &Node) -> Result<()> {
-    // Debian's Prometheus cannot find pods.
-    let prometheus = provide("newest.sh", &["prometheus"])?;
-    node.add_image("localhost/prometheus:1", Path::new(&prometheus), None)?;
+    // The Prometheus of Debian 12 cannot find pods.
+    let package = Path::new(&provide("debian.sh", &["prometheus", "sid"])?).join("usr");
+    node.add_image("localhost/prometheus:1", &package.join("bin/prometheus"), Some(&package.join("share/prometheus")))?;
     node.shell("kubectl create namespace monitoring").map(drop)
 }
 

@@ -23,6 +23,7 @@ pub(crate) fn send(to: &Alertmanager, name: &str) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs Alertmanager"]
 fn an_alert_that_ended_during_a_restart_of_alertmanager_is_closed() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     // After its restart Alertmanager has forgotten everything. It has another port here, so that both can be seen.

@@ -1,7 +1,7 @@
 //! Everything that holds between the parts of this workspace, in one binary.
 //!
-//! `house` and `contract` judge texts. The others drive real programs: `chain`, `guest` and `quorum` need root (namespaces, a
-//! real postfix), as `scripts/setup.sh` says.
+//! A test that needs root or a program of another project is ignored, and says what it needs. `.config/nextest.toml` divides those
+//! between `make test-system` and `make prove`.
 
 mod actions;
 mod backup;
@@ -24,6 +24,7 @@ mod lost_end;
 mod mail;
 mod pi;
 mod quorum;
+mod releases;
 mod rings;
 mod secrets;
 mod setup;

@@ -21,13 +21,14 @@ use gjallarhorn_suite::tree;
 const SELECTED: &str = "GJALLARHORN_QUORUM";
 /// A scenario with its own code, by name.
 type Special = (&'static str, fn() -> Result<()>);
-/// These take minutes. They are selected in the same way, and are not part of `make test`.
+/// These take minutes. They are selected in the same way, and are not part of `make test-system`.
 const SPECIAL: [Special; 2] =
     [("a voter that stays behind", behind::play), ("a standby that is promoted", promotion::play)];
 /// The page into which the results are written, if any.
 const RESULTS: &str = "GJALLARHORN_QUORUM_RESULTS";
 
 #[test]
+#[ignore = "needs root and dqlite"]
 fn every_fault_is_reported_and_every_safe_stop_is_safe() -> Result<()> {
     let selected = selected();
     let wanted = SCENARIOS.iter().filter(|scenario| match selected.as_deref() {

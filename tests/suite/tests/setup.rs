@@ -64,6 +64,7 @@ const DISCORD: &str = "Discord webhook URL";
 const PASSWORD: &str = "Password (not shown) ";
 
 #[test]
+#[ignore = "needs root"]
 fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     let (etc, discord, mail) = (Etc::new()?, Peer::start(Limits::documented())?, Scripted::start()?);
     let mut terminal = etc.talk()?;
@@ -122,6 +123,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root"]
 fn what_cannot_work_changes_nothing() -> Result<()> {
     let (etc, mail) = (Etc::new()?, Scripted::start()?);
     let url = etc.write("url", "http://127.0.0.1:9/api/webhooks/1/planted-token")?;
@@ -145,6 +147,7 @@ fn what_cannot_work_changes_nothing() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root"]
 fn a_second_run_changes_only_what_differs_and_undo_removes_it() -> Result<()> {
     const OWN: &str = "# mine\npreview: true\nretention: {ledger: 30d} # a month\n";
     let (etc, mail) = (Etc::new()?, Scripted::start()?);
@@ -180,6 +183,7 @@ fn a_second_run_changes_only_what_differs_and_undo_removes_it() -> Result<()> {
 
 /// In a network of its own, so that both servers have their usual ports.
 #[test]
+#[ignore = "needs root"]
 fn servers_on_this_machine_are_found() -> Result<()> {
     const MACHINE: &str = r#"ip link set lo up && cd "$1" && printf 'receivers: [{name: a}]\nroute: {receiver: a}\n' >a.yml && : >p.yml
         "$2" prometheus --config.file="$1/p.yml" --storage.tsdb.path="$1/p" --web.listen-address=127.0.0.1:9090 &
@@ -205,6 +209,7 @@ fn servers_on_this_machine_are_found() -> Result<()> {
 
 /// The package's folder, group and service. `systemctl` is a stand-in that starts the real router.
 #[test]
+#[ignore = "needs root"]
 fn the_service_is_restarted_and_a_real_alertmanager_takes_what_is_printed() -> Result<()> {
     const MACHINE: &str = r#"mount -t tmpfs tmpfs /etc && mkdir /etc/gjallarhorn && echo gjallarhorn:x:4242: >/etc/group
         PATH=$1:$PATH; shift

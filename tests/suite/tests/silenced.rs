@@ -15,6 +15,7 @@ use crate::lost_end::send;
 const NEXT_COMPARISON: Duration = Duration::from_secs(120);
 
 #[test]
+#[ignore = "needs Alertmanager"]
 fn a_message_says_until_when_its_alert_is_silenced() -> Result<()> {
     let discord = Peer::start(Limits::documented())?;
     let port = free_port()?;

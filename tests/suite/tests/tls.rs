@@ -14,6 +14,7 @@ use gjallarhorn_suite::tree::read;
 const HASH: &str = "$2y$10$abcdefghijklmnopqrstuuuxvkI.bv8zQF4L5hMGC3sj1GrLs.XsC";
 
 #[test]
+#[ignore = "needs Prometheus and node_exporter"]
 fn one_file_protects_our_exporter_and_that_of_prometheus() -> Result<()> {
     let folder = temporary()?;
     let page = read(&checkout().join("docs/tls.md"))?;

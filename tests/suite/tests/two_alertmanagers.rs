@@ -24,6 +24,7 @@ const FIRES: &str = "2099-01-01T00:00:00Z";
 const OVER: &str = "2026-12-01T03:00:00Z";
 
 #[test]
+#[ignore = "needs Alertmanager"]
 fn each_alert_rings_once_though_a_copy_comes_after_its_end() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let mut router = Router::prepare(&Wiring { settle: "0s", ..Wiring::default() }.to_discord(&peer))?;

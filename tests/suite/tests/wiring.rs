@@ -31,6 +31,7 @@ fn until_told(router: &Router, prometheus: &Prometheus, alertmanager: Option<u16
 }
 
 #[test]
+#[ignore = "needs Prometheus and Alertmanager"]
 fn what_ships_has_no_mistake() -> Result<()> {
     let machine = Machine::new("2.3.9/healthy")?;
     let exporter = Exporter::start(&machine.root())?;
@@ -49,6 +50,7 @@ fn what_ships_has_no_mistake() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs Prometheus and Alertmanager"]
 fn each_mistake_in_prometheus_is_found() -> Result<()> {
     let machine = Machine::new("2.3.9/healthy")?;
     let exporter = Exporter::start(&machine.root())?;
@@ -88,6 +90,7 @@ scrape_configs:
 }
 
 #[test]
+#[ignore = "needs Prometheus and Alertmanager"]
 fn each_mistake_in_alertmanager_is_found() -> Result<()> {
     const NOBODY: &str = "route: {receiver: x}\nreceivers: [{name: x}]\n";
     const SETTINGS: &str = "route: {receiver: r}
@@ -121,6 +124,7 @@ receivers:
 
 /// The network of its own is for the exporter's usual port.
 #[test]
+#[ignore = "needs Prometheus and Alertmanager"]
 fn a_router_beside_a_pool_is_told_to_move() -> Result<()> {
     const LINE: &str =
         "ip link set lo up; \"$1\" serve --config /dev/null --root \"$3\" --state-dir \"$4\" 2>/dev/null &

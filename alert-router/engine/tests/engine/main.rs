@@ -3,6 +3,7 @@
 
 mod acknowledge;
 mod fallback;
+mod format_1;
 mod golden;
 mod gone;
 mod inhibitions;

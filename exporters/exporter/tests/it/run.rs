@@ -185,6 +185,7 @@ fn a_job_runs_where_nothing_can_be_recorded() {
 
 /// The job itself fills the disk on which its record is, as a dump to the system's disk does.
 #[test]
+#[ignore = "needs user namespaces"]
 fn the_end_of_a_run_is_recorded_on_a_full_disk() {
     let host = Host::new();
     let script = r#"

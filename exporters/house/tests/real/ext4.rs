@@ -19,6 +19,7 @@ fn state_of(device: &str) -> Result<Filesystem> {
 }
 
 #[test]
+#[ignore = "needs root"]
 fn an_error_of_a_real_file_system_is_seen() -> Result<()> {
     let folder = temporary()?;
     let program =

@@ -29,6 +29,7 @@ fn tables(correction: u8, total: u16, data: u16) -> Vec<u8> {
 }
 
 #[test]
+#[ignore = "needs udev"]
 fn memory_with_ecc_is_found_in_what_udev_says() -> Result<()> {
     let (udev, folder) = (Package::unpack("udev")?, temporary()?);
     let dump = folder.path().join("dump");

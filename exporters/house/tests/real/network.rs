@@ -51,11 +51,13 @@ fn each_failure_is_told_from_the_others(way: &str, groups: &str) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root and dnsmasq"]
 fn pings_find_what_is_down() -> Result<()> {
     each_failure_is_told_from_the_others("ping", "0 2147483647")
 }
 
 #[test]
+#[ignore = "needs root and dnsmasq"]
 fn connections_do_if_pings_are_not_allowed() -> Result<()> {
     each_failure_is_told_from_the_others("TCP", "1 0")
 }

@@ -22,6 +22,7 @@ fn fails(address: &UpsAddress, why: &str) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs Network UPS Tools"]
 fn a_power_cut_is_told_from_a_silent_ups() -> Result<()> {
     let mut ups = Ups::start()?;
     let address = UpsAddress::try_from(ups.address()).map_err(anyhow::Error::msg)?;

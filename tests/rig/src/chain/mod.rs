@@ -59,7 +59,8 @@ impl World {
     pub fn behind(exporters: &[(u16, String)], pace: Pace) -> Result<Self> {
         let discord = Peer::start(Limits::documented())?;
         let mail = Postfix::start(GREY)?;
-        let wiring = Wiring { settle: "0s", ..Wiring::default() }.to_discord(&discord).to_mail(&mail);
+        let further = "external_url: http://router.lan\n".to_owned();
+        let wiring = Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(&discord).to_mail(&mail);
         let mut router = Router::prepare(&wiring)?;
         router.start()?;
         let alertmanager = Alertmanager::start(&router)?;

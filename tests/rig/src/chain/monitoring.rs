@@ -11,8 +11,9 @@ use tempfile::TempDir;
 
 use super::router::Router;
 use crate::http;
-use crate::place::{checkout, free_port, temporary};
+use crate::place::{checkout, free_port, program, temporary};
 use crate::process::{Program, Running};
+use crate::wait::DEFAULT_TIMEOUT;
 
 /// Unpacking a package for the first time may need the network.
 const UNPACK: Duration = Duration::from_secs(300);
@@ -199,32 +200,25 @@ fn escaped(query: &str) -> String {
     query.bytes().map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }).collect()
 }
 
-/// The folders with the rules that are loaded.
-const SETS: [&str; 2] = ["essential", "house"];
-
-/// Where the rules are.
+/// Has the exporter write its rules into `folder`. Returns the patterns of the essential ones and of those for other exporters.
 fn rules(pace: Pace, folder: &Path) -> Result<Vec<PathBuf>> {
-    let shipped = SETS.map(|set| checkout().join("rules").join(set));
-    if pace == Pace::Shipped {
-        return Ok(shipped.map(|set| set.join("*.yaml")).into());
-    }
-    for (set, shipped) in SETS.iter().zip(shipped) {
-        for entry in std::fs::read_dir(shipped)? {
+    let sets = ["rules", "rules/house"].map(|set| folder.join(set));
+    Program::new("exporter", program("gjallarhorn-exporter")?).arg("rules").arg(&sets[0]).run(DEFAULT_TIMEOUT)?;
+    for set in &sets {
+        for entry in std::fs::read_dir(set)? {
             let path = entry?.path();
-            let text = std::fs::read_to_string(&path)?;
             let is_meant = match pace {
+                Pace::Shipped => false,
                 Pace::Hasty(file) => path.ends_with(file),
-                _ => true,
+                _ => path.is_file(),
             };
-            let text = if is_meant { text.lines().map(|line| hastened(line, pace)).collect() } else { text };
-            std::fs::write(folder.join(format!("rules-{set}-{}", name(&path))), text)?;
+            if is_meant {
+                let text: String = std::fs::read_to_string(&path)?.lines().map(|line| hastened(line, pace)).collect();
+                std::fs::write(path, text)?;
+            }
         }
     }
-    Ok(vec![folder.join("rules-*.yaml")])
-}
-
-fn name(path: &Path) -> String {
-    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+    Ok(sets.map(|set| set.join("*.yaml")).into())
 }
 
 /// What counts events, so that an alert about them is over when its window is.

@@ -70,6 +70,10 @@ const TOKEN: &str = "planted-intake-token-4711";
 pub struct Router {
     /// Its port on loopback.
     pub port: u16,
+    /// The program of an earlier release, to run instead of this one.
+    pub release: Option<PathBuf>,
+    /// Its variable `TZ`, instead of that of the test.
+    pub zone: Option<String>,
     folder: TempDir,
     state: PathBuf,
     disk: Option<Disk>,
@@ -93,7 +97,7 @@ impl Router {
         std::fs::write(folder.path().join("router.yml"), config)?;
         let disk = wiring.own_disk.map(|options| Disk::mount(&state, options)).transpose()?;
         let clock = wiring.clock.map(|time| Clock::new(folder.path(), time)).transpose()?;
-        Ok(Self { port, folder, state, disk, clock, running: None, earlier: String::new() })
+        Ok(Self { port, release: None, zone: None, folder, state, disk, clock, running: None, earlier: String::new() })
     }
 
     /// Starts it and waits until it answers.
@@ -129,7 +133,7 @@ impl Router {
     /// # Errors
     /// When it cannot be built.
     pub fn program(&self, verb: &str) -> Result<Program> {
-        let path = program("gjallarhorn-router")?;
+        let path = self.release.clone().map_or_else(|| program("gjallarhorn-router"), Ok)?;
         let program = match &self.disk {
             None => Program::new("router", path),
             Some(disk) => disk.within(path),
@@ -138,6 +142,7 @@ impl Router {
             None => program,
             Some(clock) => clock.shown_to(program),
         };
+        let program = self.zone.iter().fold(program, |program, zone| program.env("TZ", zone));
         Ok(program.arg(verb).arg("--config").arg(self.config()))
     }
 

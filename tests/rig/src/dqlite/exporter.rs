@@ -67,6 +67,21 @@ impl HostExporter {
         Ok(())
     }
 
+    /// Restarts it as another release.
+    ///
+    /// # Errors
+    /// Those of [`HostExporter::restart`].
+    pub fn restart_as(&mut self, program: PathBuf, cluster: &Cluster) -> Result<()> {
+        self.program = program;
+        self.restart(cluster)
+    }
+
+    /// Its state folder.
+    #[must_use]
+    pub fn state(&self) -> &Path {
+        self.folder.path()
+    }
+
     fn node<'a>(&self, cluster: &'a Cluster) -> Result<&'a Node> {
         cluster.nodes().iter().find(|node| node.number() == self.number).context("its host does not exist")
     }

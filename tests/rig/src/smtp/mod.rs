@@ -34,6 +34,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "needs root and postfix"]
     fn a_real_postfix_greylists_and_then_delivers() {
         let postfix = Postfix::start(Duration::from_secs(1)).unwrap();
         let deliver = || send(postfix.port, "you@example.org", "Subject: hello\r\n\r\nbody\r\n.");

@@ -13,8 +13,6 @@ pub struct Package {
     pub name: String,
     /// Its version.
     pub version: String,
-    /// Its licence as an SPDX expression; empty if it has none.
-    pub licence: String,
     /// Whether it is a member of this workspace.
     pub ours: bool,
     /// Its dependencies.
@@ -37,13 +35,23 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("gjallarhorn-client", &[]),
     ("gjallarhorn-service", &["gjallarhorn-metrics"]),
     ("gjallarhorn-host", &["gjallarhorn-service"]),
+    ("gjallarhorn-release", &["gjallarhorn-service"]),
     ("gjallarhorn-zfs", &["gjallarhorn-service"]),
     (
         ROLE,
         &["gjallarhorn-metrics", "gjallarhorn-service", "gjallarhorn-client", "gjallarhorn-host", "gjallarhorn-zfs"],
     ),
-    ("gjallarhorn-exporter", &[ROLE, "gjallarhorn-service", "gjallarhorn-metrics"]),
-    ("gjallarhorn-router", &["gjallarhorn-engine", "gjallarhorn-service", "gjallarhorn-metrics", "gjallarhorn-client"]),
+    ("gjallarhorn-exporter", &[ROLE, "gjallarhorn-release", "gjallarhorn-service", "gjallarhorn-metrics"]),
+    (
+        "gjallarhorn-router",
+        &[
+            "gjallarhorn-engine",
+            "gjallarhorn-release",
+            "gjallarhorn-service",
+            "gjallarhorn-metrics",
+            "gjallarhorn-client",
+        ],
+    ),
     ("gjallarhorn-rig", &[]),
     ("gjallarhorn-rig-firmware", &[]),
 ];
@@ -96,7 +104,6 @@ impl Graph {
             packages.push(Package {
                 name: package.name.to_string(),
                 version: package.version.to_string(),
-                licence: package.license.clone().unwrap_or_default(),
                 ours: metadata.workspace_members.contains(&node.id),
                 uses: of_kind(|kind| kind != DependencyKind::Development),
                 tests_use: of_kind(|kind| kind == DependencyKind::Development),

@@ -21,7 +21,7 @@ const IN_GUEST: &str = "\
 
 /// Other commands, with the test that runs them or the reason why none does.
 const OTHERWISE: &[(&str, &str)] = &[
-    ("../deploy/alertmanager/test.sh", "scripts/test.sh runs it"),
+    ("../deploy/alertmanager/test.sh", "scripts/test-system.sh runs it"),
     ("./build.sh", "every test with a virtual machine runs it"),
     ("./rig.sh", "every test with a virtual machine runs it"),
     ("/snap/microk8s/current/bin/dqlite", "quorum::phone runs it on a real cluster"),
@@ -53,7 +53,7 @@ const OTHERWISE: &[(&str, &str)] = &[
     ("nft", "is not part of a small Debian"),
     ("openssl", "tls:: runs those of docs/tls.md"),
     ("ping", "is not part of a small Debian"),
-    ("promtool", "scripts/test.sh runs it on the same rules"),
+    ("promtool", "scripts/test-system.sh runs it on the same rules"),
     ("raspi-config", "is only part of Raspberry Pi OS"),
     ("restic", "backup:: runs those of docs/restore.md on real repositories"),
     ("rsync", "backup:: runs those of docs/restore.md"),

@@ -30,7 +30,7 @@ pub fn check(name: &str, text: &str) -> Vec<String> {
 /// The forbidden patterns in a line. They are written in two parts so that this file has no findings.
 fn forbidden(line: &str) -> impl Iterator<Item = &'static str> {
     let table = [
-        (concat!("#[ign", "ore"), "a test that is not run"),
+        (concat!("#[ign", "ore]"), "an ignored test that does not say what it needs"),
         (concat!("#[should_", "panic"), "a test that any panic satisfies"),
         (concat!("#[al", "low("), "use #[expect(…, reason = …)] instead"),
         (concat!("/wo", "rk/"), "the path of a build machine"),

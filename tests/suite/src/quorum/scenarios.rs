@@ -17,7 +17,7 @@ pub struct Scenario {
     pub name: &'static str,
     /// The number of nodes.
     pub size: u8,
-    /// Whether `make test` runs it. `make prove` runs all.
+    /// Whether `make test-system` runs it. `make prove` runs all.
     pub short: bool,
     /// The fault that is caused on the healthy cluster.
     pub fault: fn(&mut Cluster) -> anyhow::Result<Affected>,

@@ -1,27 +1,29 @@
 //! A real kopia: its server is read, and a file is restored with the commands of `docs/restore.md`. Only `make prove` runs this, because
-//! kopia has to be built.
+//! kopia is in no package.
 
+use std::path::PathBuf;
+
+use gjallarhorn_rig::peer::given;
 use gjallarhorn_rig::place::free_port;
 use gjallarhorn_rig::wait::until;
 
 use super::*;
 
-/// Building it takes minutes.
-const BUILD: Duration = Duration::from_secs(1800);
-
 #[test]
+#[ignore = "needs kopia"]
 fn a_kopia_server_is_read_and_a_file_restored() -> Result<()> {
     let folder = temporary()?;
     let path = |name: &str| folder.path().join(name);
     fs::create_dir_all(path("photos"))?;
     fs::write(path("photos/cat.jpg"), "a cat")?;
+    let given = PathBuf::from(given("GJALLARHORN_KOPIA")?);
     let kopia = || {
-        let program = Program::new("kopia", checkout().join("tests/rig/peers/kopia.sh")).env("KOPIA_PASSWORD", "word");
-        let program = program.env("GJALLARHORN_CACHE", cache()).env("HOME", folder.path());
+        let program = Program::new("kopia", &given).env("KOPIA_PASSWORD", "word");
+        let program = program.env("HOME", folder.path());
         program.env("KOPIA_CHECK_FOR_UPDATES", "false")
     };
     fs::create_dir(path("repository"))?;
-    kopia().args(["repository", "create", "filesystem", "--path"]).arg(path("repository")).run(BUILD)?;
+    kopia().args(["repository", "create", "filesystem", "--path"]).arg(path("repository")).run(DEFAULT_TIMEOUT)?;
     kopia().args(["snapshot", "create"]).arg(path("photos")).run(DEFAULT_TIMEOUT)?;
 
     let port = free_port()?;
@@ -45,7 +47,7 @@ fn a_kopia_server_is_read_and_a_file_restored() -> Result<()> {
 
     let script = documented(RESTORE, "## kopia")?.replace("/path/to/FOLDER", &path("photos").display().to_string());
     let script = script.replace("/FILE", "/cat.jpg").replace("/tmp/restored-FILE", "restored.jpg");
-    let programs = cache().join("kopia-d946b1e75197");
+    let programs = given.with_file_name("");
     let shell = Program::new("shell", "bash").args(["-euxc", &script]).within(folder.path()).env("HOME", folder.path());
     let shell = shell.env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH")?));
     shell.env("KOPIA_PASSWORD", "word").run(DEFAULT_TIMEOUT)?;

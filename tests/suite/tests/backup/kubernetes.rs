@@ -87,6 +87,7 @@ fn kubeconfig_as_documented() -> Result<String> {
 }
 
 #[test]
+#[ignore = "needs a Kubernetes API server"]
 fn the_backups_of_a_cluster_are_read_with_exactly_the_documented_rights() -> Result<()> {
     let node = Node::start()?;
     node.configure_as_proposed()?;

@@ -77,6 +77,7 @@ fn read_as(user: &str, minio: &Minio, photos: &Photos) -> Result<(Page, Vec<Requ
 }
 
 #[test]
+#[ignore = "needs MinIO"]
 fn a_repository_and_dumps_are_read_by_a_user_who_may_only_list_and_get() -> Result<()> {
     let photos = Photos::new()?;
     let minio = server(&photos)?;

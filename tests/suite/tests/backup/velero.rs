@@ -55,6 +55,7 @@ fn exporter_reads_it(velero: &Velero, since: u64) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs Velero"]
 fn a_namespace_is_restored_as_documented() -> Result<()> {
     let velero = Velero::start()?;
     let now = unix_now();

@@ -164,6 +164,7 @@ fn questions() -> Result<Vec<Question>> {
 }
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn every_query_has_a_result() -> Result<()> {
     let questions = questions()?;
     assert!(questions.len() > 120, "only {} questions were found", questions.len());

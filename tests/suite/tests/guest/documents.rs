@@ -23,6 +23,7 @@ const NAMES: &[(&str, &str)] = &[("POOL", "tank"), ("DATASET", "tank"), ("UNIT",
 const END: char = '\u{1e}';
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn commands_of_the_documents_are_accepted() -> Result<()> {
     let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
     let guest = Guest::start_with_systemd(&[])?;

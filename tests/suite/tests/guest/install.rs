@@ -33,8 +33,8 @@ fn downgrade(host: &Host<Guest>) -> Result<()> {
     let state = "/var/lib/gjallarhorn/zfs.yaml";
     let newer = format!("sed -i 's/^version: .*/version: 99/; s/^writer: .*/writer: 99.0.0/' {state}");
     host.machine.shell(&format!("systemctl stop gjallarhorn-exporter && {newer}"))?;
-    let page = tree::read(&checkout().join("docs/install.md"))?;
-    let command = runbook::section(&page, "## Downgrade").context("docs/install.md says how to downgrade")?.join("\n");
+    let page = tree::read(&checkout().join("docs/upgrade.md"))?;
+    let command = runbook::section(&page, "## Downgrade").context("docs/upgrade.md says how to downgrade")?.join("\n");
     let said = host.types(&command.replace("apt install", "apt install -y"))?;
     ensure!(said.contains("the newer version 99.0.0 wrote it. Install that again: "), "apt did not say why:\n{said}");
     ensure!(host.machine.shell(&format!("cat {state}"))?.starts_with("version: 99\n"), "the state was changed");
@@ -43,6 +43,7 @@ fn downgrade(host: &Host<Guest>) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs a virtual machine and `make package`"]
 fn installed_packages_report_a_lost_disk_and_survive_crashes_a_reboot_and_an_upgrade() -> Result<()> {
     let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
     let (host, folder) = (Host::start("odin", Guest::start_with_systemd)?, temporary()?);

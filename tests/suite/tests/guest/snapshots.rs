@@ -41,6 +41,7 @@ fn overdue(guest: &Guest) -> Result<(Page, Vec<String>)> {
 }
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_series_that_stops_and_a_copy_that_falls_behind_are_overdue() -> Result<()> {
     let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
     let guest = Guest::start(&[])?;
@@ -72,6 +73,7 @@ fn a_series_that_stops_and_a_copy_that_falls_behind_are_overdue() -> Result<()> 
 }
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_series_that_stops_is_reported_and_a_file_is_restored_from_a_snapshot() -> Result<()> {
     let odin = ExporterGuest::start_role("backup", |guest| {
         guest.shell(&format!("date -s @{}; {CREATE_POOL} && {TAKE_SNAPSHOT}", unix_now()))?;

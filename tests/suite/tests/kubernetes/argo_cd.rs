@@ -48,6 +48,7 @@ fn start_argo_cd(node: &Node) -> Result<[Running; 3]> {
 }
 
 #[test]
+#[ignore = "needs root and a Kubernetes node"]
 fn the_application_becomes_synced_and_healthy() -> Result<()> {
     let node = start_node()?;
     start_operator(&node)?;
@@ -55,7 +56,7 @@ fn the_application_becomes_synced_and_healthy() -> Result<()> {
     let _argo_cd = start_argo_cd(&node)?;
     seal_secrets(&node, &phone, "/var/lib/secrets")?;
     node.shell("cd /var/lib/secrets && kubectl apply -f namespace.yaml -f discord.yaml")?;
-    node.apply(&yaml_block(&page()?, "apiVersion: argoproj.io")?.replace("https://github.com/gjallarhorn", GIT))?;
+    node.apply(&yaml_block(&page()?, "apiVersion: argoproj.io")?.replace("https://git.example.org", GIT))?;
     let application = "-n argocd application/gjallarhorn";
     let synced = node.shell(&format!(
         "kubectl wait {application} --timeout=140s --for=jsonpath={{.status.sync.status}}=Synced

@@ -6,22 +6,24 @@ use super::*;
 const UPGRADE: &str = "helm upgrade gjallarhorn deploy/helm/gjallarhorn -n gjallarhorn --reset-then-reuse-values \
                        --set router.resources.limits.memory=129Mi";
 
-/// The chart before its last change.
+/// The chart of the last release. It runs with today's images, the only ones that the node has.
 const BEFORE: &str = "
-before=$(git rev-list -n 1 HEAD -- deploy/helm/gjallarhorn)^
 mkdir /var/lib/before
-git archive \"$before\" deploy/helm rules dashboards | tar -x -C /var/lib/before
+git archive 79700ba5 deploy/helm rules dashboards | tar -x -C /var/lib/before
 cd /var/lib/before
 ";
 
 #[test]
+#[ignore = "needs root and a Kubernetes node"]
 fn the_chart_rings_the_phone() -> Result<()> {
     let node = start_node()?;
     set_pool(&node, "healthy")?;
     let phone = start_phone(&node)?;
     node.shell(&format!(
-        "{BEFORE}{} --set monitoring.enabled=false,router.config.timing.quiet_hours=off {FOR_TEST}",
-        documented("## Install", &phone)?
+        "{BEFORE}{} --set monitoring.enabled=false,router.config.timing.quiet_hours=off \
+         --set image.registry=localhost/gjallarhorn,image.tag={} {FOR_TEST}",
+        documented("## Install", &phone)?,
+        env!("CARGO_PKG_VERSION")
     ))?;
     start_prometheus(&node)?;
     incident::run(&node, &phone, &format!("{UPGRADE} {FOR_TEST}"))?;

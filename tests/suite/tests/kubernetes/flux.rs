@@ -34,7 +34,7 @@ fn commit(change: &str) -> String {
 fn bootstrap(node: &Node) -> Result<()> {
     for name in ["source-controller", "kustomize-controller"] {
         let image = node.shell(&format!("flux install --export | grep -o 'ghcr.io/fluxcd/{name}:.*'"))?;
-        node.add_image(image.trim(), &Path::new(&provide("controllers.sh", &[name])?).join(name), None)?;
+        node.add_image(image.trim(), &Path::new(&given("GJALLARHORN_FLUX_CONTROLLERS")?).join(name), None)?;
     }
     node.shell(&format!("git={GIT}{BOOTSTRAP}")).map(drop).with_context(|| pods(node))
 }
@@ -52,6 +52,7 @@ fn raise_threshold(node: &Node, percent: u32) -> Result<Duration> {
 }
 
 #[test]
+#[ignore = "needs root and a Kubernetes node"]
 fn commits_install_upgrade_change_a_threshold_and_uninstall() -> Result<()> {
     let node = start_node()?;
     set_pool(&node, "healthy")?;

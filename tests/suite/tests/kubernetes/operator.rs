@@ -5,7 +5,7 @@ use super::*;
 /// Starts the operator with a Prometheus that selects objects as kube-prometheus-stack does.
 pub(super) fn start_operator(node: &Node) -> Result<()> {
     prepare_monitoring(node)?;
-    let folder = provide("controllers.sh", &["prometheus-operator"])?;
+    let folder = given("GJALLARHORN_PROMETHEUS_OPERATOR")?;
     for program in ["operator", "prometheus-config-reloader"] {
         node.add_image(&format!("localhost/{program}:1"), &Path::new(&folder).join(program), None)?;
     }
@@ -18,6 +18,7 @@ pub(super) fn start_operator(node: &Node) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root and a Kubernetes node"]
 fn the_operator_configures_prometheus_from_the_chart() -> Result<()> {
     let node = start_node()?;
     set_pool(&node, "healthy")?;

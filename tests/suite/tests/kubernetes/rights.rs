@@ -171,14 +171,12 @@ fn error_of(line: &str) -> String {
 }
 
 #[test]
+#[ignore = "needs root and a Kubernetes node"]
 fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
     let node = start_node()?;
     set_pool(&node, "healthy")?;
     node.shell(HOST)?;
-    let kinds = Program::new("crds.sh", checkout().join("tests/rig/peers/crds.sh")).run(PODS)?;
-    let kinds: String =
-        kinds.lines().filter(|line| line.starts_with('/')).map(|file| format!(" -f '{file}'")).collect();
-    node.shell(&format!("kubectl apply --server-side{kinds}"))?;
+    node.shell(&format!("kubectl apply --server-side -f '{}/backups'", provide("manifests.sh", &[])?))?;
     let mut page = String::from(
         "# Pods without a permission\n\nWhat the pods of the Helm chart log if one of their permissions is missing. A test starts each of them on \
          a real node and writes\nthis table: `GJALLARHORN_GOLDEN=write cargo test -p gjallarhorn-suite --test main kubernetes::rights`.\n\n\

@@ -18,6 +18,7 @@ fn wait_for_status(node: &Node, arguments: &str, status: &str) -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root and a Kubernetes node"]
 fn sealed_secrets_and_the_wall_work_as_documented() -> Result<()> {
     let (node, page) = (start_node()?, page()?);
     start_operator(&node)?;

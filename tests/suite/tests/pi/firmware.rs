@@ -20,6 +20,7 @@ fn hold(board: &ExporterBoard, begin: &str, end: &str, more: usize) -> Result<()
 }
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn a_drop_between_two_scrapes_is_counted_once() -> Result<()> {
     let board = ExporterBoard::boot()?;
     board.serve(VIDEO_USER)?;
@@ -47,6 +48,7 @@ fn a_drop_between_two_scrapes_is_counted_once() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn the_kernels_alarm_is_counted_without_access_to_the_firmware() -> Result<()> {
     let board = ExporterBoard::boot()?;
     board.serve(OTHER_USER)?;
@@ -76,6 +78,7 @@ const PERMISSIONS: &[(&str, &str, &str, &str, &str)] = &[
 ];
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn the_exporter_uses_the_device_that_it_may_open() -> Result<()> {
     let board = ExporterBoard::boot()?;
     for (owners, user, device, commands, tags) in PERMISSIONS {
@@ -98,6 +101,7 @@ fn the_exporter_uses_the_device_that_it_may_open() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn an_invalid_answer_has_no_sample_and_a_refused_question_is_asked_once() -> Result<()> {
     let board = ExporterBoard::boot()?;
     board.pi.set_firmware("text/measure_temp", "temp=nan'C")?;
@@ -135,6 +139,7 @@ fn an_invalid_answer_has_no_sample_and_a_refused_question_is_asked_once() -> Res
 const STUCK: &str = "grep -l request_wait_answer /proc/[0-9]*/wchan | head -n 1 | cut -d / -f 3";
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn a_hanging_firmware_delays_neither_a_scrape_nor_the_shutdown() -> Result<()> {
     let board = ExporterBoard::boot()?;
     board.serve(VIDEO_USER)?;

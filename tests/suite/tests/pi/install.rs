@@ -4,6 +4,7 @@ use super::*;
 use crate::installed::{Host, packages};
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn installed_packages_report_a_weak_power_supply() -> Result<()> {
     let _turn = ONE_BOARD.lock().unwrap_or_else(PoisonError::into_inner);
     let packages = packages("arm64")?;

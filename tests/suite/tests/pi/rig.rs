@@ -5,6 +5,7 @@ use gjallarhorn_rig::pi::Pi;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn the_fake_firmware_answers_like_a_real_one() -> Result<()> {
     let pi = Pi::start("odrerir", &[], &[])?;
     pi.set_firmware("throttled", "0x5")?;

@@ -40,6 +40,7 @@ fn run_at(board: &ExporterBoard, line: &str) -> Result<f64> {
 }
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn swap_and_its_cause_are_reported_by_the_next_poll() -> Result<()> {
     let board = ExporterBoard::boot()?;
     board.pi.shell("installed rpi_swap")?;
@@ -70,6 +71,7 @@ fn swap_and_its_cause_are_reported_by_the_next_poll() -> Result<()> {
 
 /// Runs the commands of the runbook for each cause of swap, on a machine where that is installed.
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn the_runbook_disables_every_cause_of_swap() -> Result<()> {
     let board = ExporterBoard::boot()?;
     let page = page_of_the_runbook()?;
@@ -91,6 +93,7 @@ fn the_runbook_disables_every_cause_of_swap() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs an emulated Raspberry Pi"]
 fn the_notification_for_swap_names_its_cause_and_is_edited_at_the_end() -> Result<()> {
     let board = ExporterBoard::boot()?;
     board.pi.shell("installed rpi_swap")?;

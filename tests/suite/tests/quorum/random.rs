@@ -13,6 +13,7 @@ const SEED: &str = "GJALLARHORN_QUORUM_SEED";
 const SIZES: [u8; 4] = [3, 5, 3, 5];
 
 #[test]
+#[ignore = "needs root and dqlite"]
 fn a_node_that_is_called_safe_to_stop_is() -> Result<()> {
     let steps = number(STEPS)?.unwrap_or(6);
     let first = number(SEED)?.unwrap_or(1);

@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::Result;
 use gjallarhorn_rig::chain::{Pace, World};
 use gjallarhorn_rig::kubernetes::ApiServer;
-use gjallarhorn_rig::peer::provide;
+use gjallarhorn_rig::peer::{given, provide};
 use gjallarhorn_rig::place::{checkout, free_port};
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
@@ -17,9 +17,8 @@ use yaml_serde::Value;
 use super::{Case, TIMEOUT, check_and_record, wait_until_firing};
 
 const OBJECTS: &str = r#"
-tools=$("$checkout/tests/rig/peers/helm.sh")
-kubectl apply --server-side -f "$tools/crds/kustomize.toolkit.fluxcd.io_kustomizations.yaml" \
-  -f "$tools/crds/source.toolkit.fluxcd.io_gitrepositories.yaml"
+"$checkout/tests/rig/peers/conda.sh" flux install --export | kubectl apply --server-side -f -
+kubectl -n flux-system delete deployment --all
 kubectl wait --for condition=established --timeout=60s crd --all
 kubectl create namespace web && kubectl -n web create serviceaccount default
 kubectl create -f - <<'YAML'
@@ -126,7 +125,7 @@ fn flux_configuration() -> Result<String> {
 }
 
 fn kube_state_metrics(server: &ApiServer) -> Result<(Running, u16)> {
-    let path = provide("newest.sh", &["kube-state-metrics"])?;
+    let path = given("GJALLARHORN_KUBE_STATE_METRICS")?;
     let configuration = server.folder().join("flux.yaml");
     std::fs::write(&configuration, flux_configuration()?)?;
     let (port, telemetry) = (free_port()?, free_port()?);
@@ -139,6 +138,7 @@ fn kube_state_metrics(server: &ApiServer) -> Result<(Running, u16)> {
 }
 
 #[test]
+#[ignore = "needs root and the programs of a cluster"]
 fn what_kubernetes_says_is_on_the_phone() -> Result<()> {
     let server = ApiServer::start()?;
     server.shell(&format!("checkout='{}'\n{OBJECTS}", checkout().display()))?;
@@ -159,17 +159,18 @@ fn what_kubernetes_says_is_on_the_phone() -> Result<()> {
 /// Encrypts a secret with the certificate `$certificate`, and applies it.
 const SEAL: &str = r#"
 kubectl -n web create secret generic db-password --from-literal=password=right --dry-run=client -o yaml |
-  "$programs/kubeseal" --cert "$certificate" | kubectl apply -f -
+  "$kubeseal" --cert "$certificate" | kubectl apply -f -
 "#;
 
 #[test]
+#[ignore = "needs root and the programs of a cluster"]
 fn a_secret_of_another_cluster_rings_until_it_is_encrypted_again() -> Result<()> {
     let cases = [Case {
         trouble: "secret not decrypted",
         cause: "gives the controller of Sealed Secrets a secret that was encrypted for another cluster",
         line: "🟠 web/db-password: this cluster cannot decrypt the secret. Encrypt it again with kubeseal",
     }];
-    let (server, programs) = (ApiServer::start()?, provide("controllers.sh", &["sealed-secrets"])?);
+    let (server, programs) = (ApiServer::start()?, given("GJALLARHORN_SEALED_SECRETS")?);
     server.shell(&format!(
         "kubectl apply --server-side -f '{programs}/sealed-secrets/crds'
          kubectl wait --for condition=established --timeout=60s crd --all
@@ -183,7 +184,8 @@ fn a_secret_of_another_cluster_rings_until_it_is_encrypted_again() -> Result<()>
     let own = format!("http://127.0.0.1:{port}/v1/cert.pem");
     controller.wait_for_http(&own, 200, TIMEOUT)?;
     let world = World::behind(&[(metrics, "odin".to_owned())], Pace::InOrder)?;
-    let seal = |certificate: &str| server.shell(&format!("programs='{programs}' certificate={certificate}{SEAL}"));
+    let kubeseal = provide("conda.sh", &["which", "kubeseal"])?;
+    let seal = |certificate: &str| server.shell(&format!("kubeseal='{kubeseal}' certificate={certificate}{SEAL}"));
 
     seal("other.crt")?;
     wait_until_firing(&world.discord, &cases)?;
@@ -212,6 +214,7 @@ fn coredns(port: u16, plugins: &str) -> Result<Running> {
 }
 
 #[test]
+#[ignore = "needs root and the programs of a cluster"]
 fn a_cluster_dns_whose_upstream_server_fails_rings() -> Result<()> {
     let cases = [Case {
         trouble: "cluster DNS failing",

@@ -157,6 +157,7 @@ const EVENTS: [Case; 3] = [
 ];
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
     let server = Server::start()?;
     let world = World::behind(&[(server.port, "odin".to_owned())], Pace::InOrder)?;
@@ -185,6 +186,7 @@ fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
 
 /// It drops what it scrapes, so its own metrics cannot tell that its disk is full.
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn a_prometheus_without_disk_space_says_that_no_alert_can_fire() -> Result<()> {
     let folder = temporary()?;
     let path = |name: &str| -> PathBuf { folder.path().join(name) };

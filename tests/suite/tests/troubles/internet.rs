@@ -110,6 +110,7 @@ fn start_home() -> Result<(HomeNetwork, [Running; 2])> {
 }
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn only_the_part_that_is_down_rings() -> Result<()> {
     let (mut home, mut websites) = start_home()?;
     let machine = temporary()?;
@@ -132,6 +133,7 @@ fn only_the_part_that_is_down_rings() -> Result<()> {
 
 /// With the configuration in the README of the role `house`.
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn blackbox_exporter_gives_the_same_lines() -> Result<()> {
     let (mut home, mut websites) = start_home()?;
     let page = tree::read(&checkout().join("exporters/house/README.md"))?;

@@ -67,6 +67,7 @@ const CHANGES: [(&str, &str, &str, &str, Case); 5] = [
 ];
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn each_trouble_is_one_line_on_the_phone() -> Result<()> {
     let server = Server::start()?;
     let world = World::behind(&[(server.port, "odin".to_owned())], Pace::InOrder)?;

@@ -59,6 +59,7 @@ impl Card {
 }
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn a_power_cut_and_a_failing_disk_are_told_once_each() -> Result<()> {
     let (ups, card) = (Ups::start()?, Card::new()?);
     let config = format!("house: {{ups: ['{}'], interval: 10s}}\n", ups.address());

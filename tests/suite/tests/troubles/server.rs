@@ -62,6 +62,7 @@ until timedatectl | grep -q 'synchronized: yes'; do sleep 1; done
 "#;
 
 #[test]
+#[ignore = "needs root and a virtual machine with OpenZFS"]
 fn a_wrong_clock_a_failed_service_and_a_lost_disk_ring_once_each() -> Result<()> {
     let folder = temporary()?;
     Program::new("mmdebstrap", "bash").args(["-euc", DOWNLOAD]).within(folder.path()).run(TIMEOUT)?;

@@ -18,6 +18,7 @@ const OVERDUE: Case =
 const BACKUP: &str = "velero backup create --from-schedule nightly --wait";
 
 #[test]
+#[ignore = "needs root and Velero"]
 fn a_store_that_is_down_and_a_missing_backup_ring_once_each() -> Result<()> {
     let mut velero = Velero::start()?;
     velero.shell("velero schedule create nightly --schedule '0 2 29 2 *' --include-namespaces default")?;

@@ -16,6 +16,7 @@ const NODE_EXPORTER: Case = Case {
 };
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn a_stopped_exporter_rings_once() -> Result<()> {
     let machine = Machine::new("2.3.9/healthy")?;
     let (exporter, port) = (Exporter::start(&machine.root())?, free_port()?);
@@ -33,6 +34,7 @@ fn a_stopped_exporter_rings_once() -> Result<()> {
 }
 
 #[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn a_stopped_alertmanager_is_told_once_and_its_return_too() -> Result<()> {
     let peer = Peer::start(Limits::documented())?;
     let further = "  watchdog_after: 2m\n".to_owned();

@@ -480,6 +480,7 @@ fn table() -> String {
 }
 
 #[test]
+#[ignore = "needs promtool"]
 fn the_readme_says_what_each_source_reports_in_each_state() {
     let table = table();
     let readme = include_str!("../../../README.md");

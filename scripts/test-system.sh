@@ -1,0 +1,74 @@
+#!/bin/bash
+# test-system.sh: the tests with real programs and virtual machines. Needs root. All steps run, even after a failure.
+# shellcheck source=scripts/lib.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+export CARGO_TERM_COLOR=never
+# Backtraces would hide the error messages in a long log.
+export RUST_BACKTRACE=0
+scripts/setup.sh root conda build peers restic guest pi dqlite arm64 fuzz
+rm -rf .state/test
+mkdir -p .state/test
+
+step() { # NAME COMMAND...
+  local from=$SECONDS result=passed
+  say "== $1: ${*:2}"
+  "${@:2}" || result=FAILED
+  printf '%5d s  %s: %s\n' $((SECONDS - from)) "$1" $result >>.state/test/results
+}
+
+# `set -e` has no effect in the functions of the steps, so commands are joined with &&.
+rules() {
+  tests/rig/peers/peer.sh promtool check rules rules/essential/*.yaml rules/house/*.yaml rules/optional/*.yaml &&
+    printf '%s\n' rules/tests/*.yaml | xargs -P "$(nproc)" -n 1 tests/rig/peers/peer.sh promtool test rules &&
+    deploy/alertmanager/test.sh
+}
+
+charts() {
+  deploy/helm/test.sh && deploy/kustomize/render.sh --check && deploy/cluster/test.sh
+}
+
+peers() {
+  local package
+  for package in prometheus prometheus-alertmanager prometheus-node-exporter postfix libfaketime nut-server dnsmasq-base udev; do
+    tests/rig/peers/debian.sh "$package" || return
+  done
+  tests/rig/restic/restic.sh bookworm version && tests/rig/restic/restic.sh trixie version && tests/rig/peers/conda.sh rclone version
+}
+
+# Runs steps while others run. `joined` waits for them and shows their output.
+beside() { # FUNCTION
+  "$1" >.state/test/"$1".out 2>&1 &
+  running=$!
+}
+
+joined() { # FUNCTION
+  wait "$running" || fail "the steps of $1 ended early: $(tail -n 3 .state/test/"$1".out)"
+  cat .state/test/"$1".out
+}
+
+# Mostly downloads.
+images() {
+  step image tests/rig/zfs/build.sh trixie
+  step board tests/rig/pi/build.sh
+  step cluster tests/rig/dqlite/build.sh
+}
+
+# Mostly compilers, which use the time that the suite waits for its guests.
+compiled() {
+  step fuzz nice -n 19 scripts/fuzz.sh 3
+  step arm64 nice -n 19 scripts/arm64.sh
+}
+
+beside images
+step peers peers
+step rules rules
+step build cargo build --locked --workspace
+step charts charts
+joined images
+beside compiled
+step tests ignored_tests system
+joined compiled
+
+say "" "Time per step:"
+cat .state/test/results >&2
+! grep -q FAILED .state/test/results

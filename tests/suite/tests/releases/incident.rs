@@ -1,0 +1,166 @@
+//! An incident during which the router is upgraded: two critical alerts were sent, and a third was accepted while Discord was down.
+
+use gjallarhorn_rig::chain::{Router, Wiring};
+use gjallarhorn_rig::discord::{Fault, Limits, Message, Peer};
+use gjallarhorn_rig::smtp::Scripted;
+use gjallarhorn_rig::wait::unix_now;
+use gjallarhorn_suite::webhook::{Alert, body};
+
+use super::*;
+
+/// How the old router ends: its journal has only a checkpoint, only events, or both.
+pub(super) const ENDINGS: [&str; 3] = ["stopped", "killed", "restarted-and-killed"];
+
+pub(super) struct Incident {
+    release: &'static str,
+    pub(super) discord: Peer,
+    pub(super) mail: Scripted,
+    pub(super) router: Router,
+}
+
+pub(super) fn alert(pool: &str) -> Alert {
+    let labels = [("alertname", pool), ("instance", "odin"), ("severity", "critical")];
+    Alert {
+        labels: labels.map(|(name, value)| (name.to_owned(), value.to_owned())).into(),
+        annotations: [("summary".to_owned(), format!("odin: pool {pool} DEGRADED. Replace a disk"))].into(),
+        starts_at: "2026-01-05T02:10:00Z".to_owned(),
+        ends_at: None,
+    }
+}
+
+fn end_of(pool: &str) -> Alert {
+    alert(pool).over("2026-01-05T03:00:00Z")
+}
+
+impl Incident {
+    /// A router with the configuration of a release, not started yet.
+    pub(super) fn new(release: &'static str, own_disk: Option<&'static str>) -> Result<Self> {
+        let (discord, mail) = (Peer::start(Limits::brisk())?, Scripted::start()?);
+        let mut router = Router::prepare(&Wiring { own_disk, ..Wiring::default() }.to_discord(&discord))?;
+        // It is noon there, so that no warning waits for the morning.
+        router.zone = Some(format!("NOON{:+}", i64::try_from(unix_now() / 3600 % 24)? - 12));
+        let config = tree::read(&recording(release, "router.yaml"))?
+            .replace("FOLDER/", &router.config().with_file_name("").to_string_lossy())
+            .replace("MAIL_PORT", &mail.port().to_string())
+            .replace("PORT", &router.port.to_string());
+        fs::write(router.config(), config)?;
+        Ok(Self { release, discord, mail, router })
+    }
+
+    /// The part before the upgrade, with the program of the release.
+    pub(super) fn begin(&mut self, program: PathBuf, ending: &str) -> Result<()> {
+        self.router.release = Some(program);
+        self.router.start()?;
+        for alert in [alert("past"), end_of("past"), alert("first")] {
+            self.deliver(alert)?;
+        }
+        if ending == "restarted-and-killed" {
+            self.router.terminate(DEFAULT_TIMEOUT)?;
+            self.router.start()?;
+        }
+        self.deliver(alert("second"))?;
+        // An alert of the router itself.
+        self.post_as_grafana(b"no JSON")?;
+        self.message("grafana")?;
+        if self.release != FIRST {
+            ensure!(self.acknowledge()?.contains("Noted"));
+            self.message("somebody is on it")?;
+        }
+        self.wait_until_sent(&["phone", "inbox"])?;
+        self.discord.fail_all(Some(Fault::ServerError(503)));
+        ensure!(self.router.post(&body(&[alert("third")]))?.status == 200);
+        self.wait_until_sent(&["inbox"])?;
+        until("the failed attempt", DEFAULT_TIMEOUT, || {
+            let failed = self
+                .router
+                .page()
+                .ok()?
+                .value("gjallarhorn_router_deliveries_total", &[r#"target="phone""#, r#"outcome="retry""#])?;
+            (failed > 0.0).then_some(())
+        })?;
+        if ending == "stopped" {
+            self.router.terminate(DEFAULT_TIMEOUT)?
+        } else {
+            self.router.kill()?
+        }
+        self.discord.fail_all(None);
+        self.router.release = None;
+        Ok(())
+    }
+
+    /// The ids of the mails so far.
+    pub(super) fn mail_ids(&self) -> Vec<String> {
+        self.mail.mailbox().iter().filter_map(|mail| mail.header("Message-ID")).collect()
+    }
+
+    /// The part after the upgrade, with this router running. `mail_ids` are those of the old one.
+    pub(super) fn finish(&mut self, mail_ids: &[String]) -> Result<()> {
+        self.message("pool third")?;
+        if self.release != FIRST {
+            ensure!(http::get(&self.router.url("/wall"))?.text().contains("is on it"), "the acknowledgement is lost");
+        }
+        // The journal now has rows of both releases.
+        self.wait_until_sent(&["phone", "inbox"])?;
+        self.router.kill()?;
+        self.router.start()?;
+        let pools = ["first", "second", "third"];
+        pools.map(alert).into_iter().chain(pools.map(end_of)).try_for_each(|alert| self.deliver(alert))?;
+        self.post_as_grafana(&body(&[]))?;
+        for about in ["pool first", "pool second", "pool third", "grafana"] {
+            let id = self.message(about)?.id;
+            let is_green = |message: &Message| message.id == id && message.content().starts_with('✅');
+            self.discord.wait_for_message(about, DEFAULT_TIMEOUT, is_green).with_context(|| self.router.log())?;
+        }
+        self.wait_until_sent(&["phone", "inbox"])?;
+        self.router.terminate(DEFAULT_TIMEOUT)?;
+
+        let messages = self.discord.messages();
+        let rings: Vec<_> = messages.iter().filter(|message| message.rang()).map(Message::first_content).collect();
+        ensure!(rings.len() == 5, "four pools and the unreadable webhook ring once each: {rings:#?}");
+        let mails = self
+            .mail
+            .mailbox()
+            .into_iter()
+            .filter(|mail| !mail.header("Message-ID").is_some_and(|id| mail_ids.contains(&id)));
+        let threads: Vec<_> = mails.map(|mail| mail.header("In-Reply-To").unwrap_or_default()).collect();
+        ensure!(
+            threads.len() == 4 && threads.iter().all(|id| mail_ids.contains(id)),
+            "{threads:?} are not among {mail_ids:?}"
+        );
+        let history = self.router.program("history")?.args(["--days", "3650"]).run(DEFAULT_TIMEOUT)?;
+        let has_all = history.matches("phone: new message\n").count() == 5;
+        ensure!(has_all && history.contains("past") && !history.contains("still firing"), "{history}");
+        Ok(())
+    }
+
+    /// The first message that has this text.
+    pub(super) fn message(&self, text: &str) -> Result<Message> {
+        let found = self.discord.wait_for_message(text, DEFAULT_TIMEOUT, |message| message.everything().contains(text));
+        found.with_context(|| self.router.log())
+    }
+
+    fn deliver(&self, alert: Alert) -> Result<()> {
+        ensure!(self.router.post(&body(&[alert]))?.status == 200, "{}", self.router.log());
+        self.wait_until_sent(&["phone", "inbox"])
+    }
+
+    fn wait_until_sent(&self, targets: &[&str]) -> Result<()> {
+        let sent = until("empty queues", DEFAULT_TIMEOUT, || {
+            let page = self.router.page().ok()?;
+            let depth = |target| page.value("gjallarhorn_router_queue_depth", &[&format!("target=\"{target}\"")]);
+            targets.iter().all(|target| depth(target) == Some(0.0)).then_some(())
+        });
+        sent.with_context(|| self.router.log())
+    }
+
+    fn post_as_grafana(&self, body: &[u8]) -> Result<()> {
+        let bearer = format!("Bearer {}", self.router.token());
+        http::post(&self.router.url("/v1/alertmanager/grafana"), &[("Authorization", &bearer)], body).map(drop)
+    }
+
+    fn acknowledge(&self) -> Result<String> {
+        let links = crate::actions::links(&self.message("pool second")?);
+        let link = links.iter().find(|url| url.contains("/act/ack/")).context("no link to acknowledge")?;
+        Ok(http::post(&link.replace("http://router.lan", &self.router.url("")), &[], b"")?.text())
+    }
+}

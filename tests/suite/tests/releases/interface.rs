@@ -1,0 +1,253 @@
+//! Lists what users can write against: commands, flags, keys, routes, metrics, alerts, chart values and files. The programs are asked
+//! from outside, so the same code lists an old release and this one.
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+use gjallarhorn_rig::place::free_port;
+use gjallarhorn_suite::contract::rules;
+use gjallarhorn_suite::webhook::body;
+use serde_json::{Value, json};
+
+use super::incident::Incident;
+use super::*;
+
+type Lines = BTreeSet<String>;
+
+/// The paths that any release has. A program does not list its own.
+const PATHS: &str = "/ /-/healthy /-/ready /-/reload /metrics /explain /explain/zfs /v1/quorum /v1/safe-to-stop /ping/0123456789abcdef0123456789abcdef/photos \
+    /v1/alertmanager /v1/alertmanager/name /v1/ledger /v1/maintenance /act/ack/1/1/1/00 /act/silence/1/1/1/00 /history /maintenance /preview \
+    /runbooks /runbooks/ZfsPoolDegraded /wall";
+
+/// The interface of the programs in one folder and the sources in another, with the configuration of a release.
+pub(super) fn list(programs: &Path, sources: &Path, release: &'static str, old_labels: bool) -> Result<Lines> {
+    let mut lines = files(sources)?;
+    for name in [EXPORTER, ROUTER] {
+        let (program, mut own) = (programs.join(name), Lines::new());
+        // The router's help leaves out two of its commands.
+        [&[][..], &["completions"], &["man"]].iter().try_for_each(|command| commands(&program, command, &mut own))?;
+        keys(&program, &[], &mut own)?;
+        own.extend(if name == ROUTER { router(program, release, old_labels)? } else { exporter(&program, release)? });
+        lines.extend(own.iter().map(|line| format!("{} {line}", name.trim_start_matches("gjallarhorn-"))));
+    }
+    Ok(lines)
+}
+
+fn output(command: &mut Command) -> Result<String> {
+    let output = command.output()?;
+    Ok(String::from_utf8([output.stdout, output.stderr].concat())?)
+}
+
+/// Commands, flags and their values, from the help.
+fn commands(program: &Path, command: &[&str], lines: &mut Lines) -> Result<()> {
+    let help = output(Command::new(program).args(command).arg("-h"))?;
+    let flags = help
+        .lines()
+        .filter(|line| line.trim().starts_with('-'))
+        .flat_map(|line| line.split_whitespace().take_while(|word| word.starts_with('-')));
+    let values = help
+        .split("[possible values: ")
+        .skip(1)
+        .flat_map(|rest| rest.split(']').take(1))
+        .flat_map(str::split_whitespace);
+    lines.extend(
+        flags.chain(values).map(|word| [&["command"], command, &[word.trim_end_matches(',')]].concat().join(" ")),
+    );
+    let listed = help.lines().skip_while(|line| *line != "Commands:").skip(1).take_while(|line| !line.is_empty());
+    let mut names = listed
+        .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
+        .filter(|name| !["", "help"].contains(name));
+    names.try_for_each(|name| commands(program, &[command, &[name]].concat(), lines))
+}
+
+/// The keys and values below `path`, from the errors about a wrong one. In a path, `*` is any name and `[]` an item of a list.
+fn keys(program: &Path, path: &[&str], lines: &mut Lines) -> Result<()> {
+    let error = |value: Value| {
+        let nest =
+            |inner, key: &&str| if *key == "[]" { json!([inner]) } else { json!({key.replace('*', "name"): inner}) };
+        let (mut config, folder) = (path.iter().rev().fold(value, nest), temporary()?);
+        // The last key is always wrong, so that the program never acts on the file.
+        config["zzz"] = json!(1);
+        fs::write(folder.path().join("file"), config.to_string())?;
+        output(Command::new(program).args(["check", "--config", "file"]).current_dir(&folder))
+    };
+    let known = |error: &str| -> Vec<String> {
+        let list = error.split_once("`zz`").and_then(|(_, rest)| rest.split_once("known here:")).unwrap_or_default().1;
+        list.split('`').skip(1).step_by(2).map(str::to_owned).collect()
+    };
+    let as_map = error(json!({"zz": [[[]]]}))?;
+    let below = match known(&as_map) {
+        names if !names.is_empty() => names,
+        _ if as_map.contains(".zz") => vec!["*".to_owned()],
+        _ if as_map.contains("expected a list") => vec!["[]".to_owned()],
+        _ => {
+            lines.extend(known(&error(json!("zz"))?).iter().map(|value| format!("key {}: {value}", path.join("."))));
+            Vec::new()
+        }
+    };
+    for key in &below {
+        let path = [path, &[key]].concat();
+        lines.insert(format!("key {}", path.join(".")));
+        if path != ["routes", "routes"] {
+            keys(program, &path, lines)?;
+        }
+    }
+    Ok(())
+}
+
+fn routes(port: u16) -> Result<Lines> {
+    let mut lines = Lines::new();
+    for (method, path) in PATHS.split(' ').flat_map(|path| [("GET", path), ("POST", path)]) {
+        if ![404, 405].contains(&http::send(method, &format!("http://127.0.0.1:{port}{path}"), &[], b"")?.status) {
+            lines.insert(format!("route {method} {path}"));
+        }
+    }
+    Ok(lines)
+}
+
+/// The routes, and the metrics of the family table. Those about sources are compared by their series, in `state.rs`.
+fn exporter(program: &Path, release: &str) -> Result<Lines> {
+    let (folder, port) = (temporary()?, free_port()?);
+    let pings = "backup: {pings: {key-file: 'env:KEY'}, targets: {photos: {runs: {}}}}";
+    let (roles, config) = if release == FIRST { ("zfs,quorum", "") } else { ("zfs,quorum,backup", pings) };
+    fs::write(folder.path().join("file"), config)?;
+    let serve = Program::new("exporter", program).env("KEY", "0123456789abcdef0123456789abcdef").within(folder.path());
+    let serve = serve.args(["--root=.", "--state-dir=.", "--config=file", "--role", roles]);
+    let mut running = serve.arg(format!("--web.listen-address=127.0.0.1:{port}")).start()?;
+    running.wait_for_http(&format!("http://127.0.0.1:{port}/-/ready"), 200, DEFAULT_TIMEOUT)?;
+    let mut lines = routes(port)?;
+    let families: Vec<Value> =
+        serde_json::from_str(&output(Command::new(program).args(["families", "--format=json"]))?)?;
+    let items = |list: &Value| list.as_array().cloned().unwrap_or_default();
+    for family in families.iter().filter(|family| family["name"] != "gjallarhorn_source_errors_total") {
+        let metric = format!("metric {} {}", family["name"], family["type"]);
+        for label in items(&family["labels"]) {
+            lines.extend(items(&label["values"]).iter().map(|value| format!("{metric} {}={value}", label["name"])));
+        }
+        lines.insert(format!(
+            "{metric} {}",
+            items(&family["labels"]).iter().map(|label| label["name"].clone()).collect::<Value>()
+        ));
+    }
+    Ok(lines.iter().map(|line| line.replace('"', "")).collect())
+}
+
+/// The routes, and the series after one delivery.
+fn router(program: PathBuf, release: &'static str, old_labels: bool) -> Result<Lines> {
+    let mut incident = Incident::new(release, None)?;
+    let router = &mut incident.router;
+    if old_labels {
+        fs::write(router.config(), tree::read(&router.config())? + "old_metric_labels: true\n")?;
+    }
+    router.release = Some(program);
+    router.start()?;
+    router.post(&body(&[super::incident::alert("tank")]))?;
+    let page = until("all series", DEFAULT_TIMEOUT, || {
+        let text = router.page().ok()?.text;
+        (text.matches("last_delivery_timestamp_seconds{").count() == 3).then_some(text)
+    })?;
+    let types = page.lines().filter_map(|line| line.strip_prefix("# TYPE "));
+    let series =
+        page.lines().filter(|line| line.starts_with("gjallarhorn_router_")).filter_map(|line| line.split(' ').next());
+    Ok(types.chain(series).map(|line| format!("metric {line}")).chain(routes(router.port)?).collect())
+}
+
+/// Alerts, chart values, and the files that users name in their configuration.
+fn files(sources: &Path) -> Result<Lines> {
+    let mut lines = Lines::new();
+    for set in rules::SETS.iter().map(|set| sources.join("rules").join(set)).filter(|set| set.exists()) {
+        lines.extend(rules::load_set(&set)?.iter().map(|alert| format!("alert {}", alert.name)));
+    }
+    let folders = [
+        "rules/essential",
+        "rules/house",
+        "rules/optional",
+        "deploy/systemd",
+        "deploy/kustomize",
+        "dashboards/gjallarhorn",
+    ];
+    let files = tree::files(sources, "")?.into_iter().map(|file| file.display().to_string());
+    lines.extend(
+        files
+            .filter(|file| folders.iter().any(|start| file.starts_with(start)) && !file.ends_with(".sh"))
+            .map(|file| format!("file {file}")),
+    );
+    // The router has no command that lists its metrics, and serves some only after a minute.
+    let table = tree::read(&sources.join("alert-router/router/src/families.rs"))?;
+    lines.extend(
+        table.split('"').filter(|text| text.starts_with("gjallarhorn_")).map(|name| format!("router family {name}")),
+    );
+    if let Ok(schema) = fs::read(sources.join("deploy/helm/gjallarhorn/values.schema.json")) {
+        chart_values("chart ", &serde_json::from_slice(&schema)?, &mut lines);
+    }
+    Ok(lines)
+}
+
+fn chart_values(path: &str, schema: &Value, lines: &mut Lines) {
+    for (name, below) in schema["properties"].as_object().into_iter().flatten() {
+        lines.insert(format!("{path}{name}"));
+        let choices = [&below["enum"], &below["items"]["enum"]].into_iter().filter_map(Value::as_array).flatten();
+        lines.extend(choices.map(|choice| format!("{path}{name}: {choice}")));
+        chart_values(&format!("{path}{name}."), below, lines);
+    }
+}
+
+#[test]
+fn nothing_that_a_release_had_is_removed() -> Result<()> {
+    for release in RELEASES {
+        let now = list(&program(ROUTER)?.with_file_name(""), &checkout(), release, release == FIRST)?;
+        let then = tree::read(&recording(release, "interface.txt"))?;
+        let removed: Vec<_> = then.lines().filter(|line| !now.contains(*line)).collect();
+        assert!(removed.is_empty(), "{release} had {removed:#?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn only_a_changed_label_set_needs_the_setting() -> Result<()> {
+    let (then, now) = (tree::read(&recording(FIRST, "interface.txt"))?, router(program(ROUTER)?, FIRST, false)?);
+    for metric in
+        then.lines().filter_map(|line| line.strip_prefix("router ")).filter(|line| line.starts_with("metric "))
+    {
+        assert_eq!(now.contains(metric), !metric.contains("webhooks_total{"), "{metric}");
+    }
+    Ok(())
+}
+
+#[test]
+fn the_example_configuration_of_each_release_is_valid() -> Result<()> {
+    for release in RELEASES {
+        let config = gjallarhorn_service::config::load(&recording(release, "router.example.yaml"))?;
+        assert_eq!(gjallarhorn_router::config::check(&config, false), []);
+    }
+    Ok(())
+}
+
+#[test]
+fn no_rule_or_dashboard_uses_a_deprecated_metric() -> Result<()> {
+    let families = gjallarhorn_exporter::tables().chain([gjallarhorn_router::families::TABLE]).flatten();
+    let deprecated: Vec<_> = families.filter(|family| family.is_deprecated()).map(|family| family.name).collect();
+    assert!(deprecated.contains(&"rpi_firmware_door"));
+    for file in tree::files(&checkout(), ".yaml")?
+        .iter()
+        .filter(|file| file.starts_with("rules") || file.starts_with("dashboards"))
+    {
+        let text = tree::read(&checkout().join(file))?;
+        let used = text
+            .split(|letter: char| !letter.is_alphanumeric() && letter != '_')
+            .find(|word| deprecated.contains(word));
+        assert_eq!(used, None, "{}", file.display());
+    }
+    Ok(())
+}
+
+#[test]
+fn programs_and_chart_have_one_version() -> Result<()> {
+    let version = env!("CARGO_PKG_VERSION");
+    let chart = tree::read(&checkout().join("deploy/helm/gjallarhorn/Chart.yaml"))?;
+    assert!(chart.contains(&format!("\nversion: {version}\nappVersion: {version}\n")), "{chart}");
+    for name in [EXPORTER, ROUTER] {
+        assert!(output(Command::new(program(name)?).arg("--version"))?.starts_with(&format!("{name} {version} (")));
+    }
+    Ok(())
+}

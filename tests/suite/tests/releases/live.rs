@@ -1,0 +1,92 @@
+//! Upgrades from the running programs of each release. These tests also write the recordings that are missing.
+
+use gjallarhorn_rig::dqlite::{Cluster, HostExporter};
+use gjallarhorn_suite::quorum::faults;
+
+use super::incident::Incident;
+use super::*;
+
+/// The sources of a release, with its programs in `bin`.
+fn built(release: &str) -> Result<PathBuf> {
+    let folder = std::env::var_os("GJALLARHORN_RELEASES").context("run this with: make prove STEPS=releases")?;
+    Ok(Path::new(&folder).join(release))
+}
+
+#[test]
+#[ignore = "needs the programs of the releases"]
+fn the_router_is_upgraded_during_an_incident() -> Result<()> {
+    journal::each(|release, ending| {
+        let mut incident = Incident::new(release, None)?;
+        incident.begin(built(release)?.join("bin").join(ROUTER), ending)?;
+        if !recording(release, ending).exists() {
+            journal::record(&incident, &recording(release, ending))?;
+        }
+        let mail_ids = incident.mail_ids();
+        incident.router.start()?;
+        incident.finish(&mail_ids)
+    })
+}
+
+#[test]
+#[ignore = "needs the programs of the releases"]
+fn the_recorded_interface_is_that_of_the_release() -> Result<()> {
+    for release in RELEASES {
+        let (sources, file) = (built(release)?, recording(release, "interface.txt"));
+        let listed = Vec::from_iter(interface::list(&sources.join("bin"), &sources, release, false)?).join("\n") + "\n";
+        if !file.exists() {
+            state::record(&sources.join("bin").join(EXPORTER), release)?;
+            fs::copy(
+                sources.join("alert-router/router/router.example.yaml"),
+                recording(release, "router.example.yaml"),
+            )?;
+            fs::write(&file, &listed)?;
+        }
+        assert!(tree::read(&file)? == listed, "{} was changed", file.display());
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root, dqlite and the programs of the releases"]
+fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Result<()> {
+    for release in RELEASES {
+        let cluster = Cluster::start(3)?;
+        faults::wait_until_settled(&cluster)?;
+        let mut exporters = HostExporter::all(&cluster)?;
+        for exporter in &mut exporters {
+            exporter.restart_as(built(release)?.join("bin").join(EXPORTER), &cluster)?;
+        }
+        if release != FIRST {
+            wait_for_yes(&exporters[0])?;
+            let file = recording(release, "state/quorum.yaml");
+            if !file.exists() {
+                fs::create_dir_all(recording(release, "state"))?;
+                fs::copy(exporters[0].state().join("quorum.yaml"), file)?;
+            }
+        }
+        for next in 0..exporters.len() {
+            exporters[next].restart_as(program(EXPORTER)?, &cluster)?;
+            exporters.iter().try_for_each(wait_for_reports).with_context(|| format!("{release}, after node {next}"))?;
+        }
+        if release != FIRST {
+            let (code, said) = exporters[1].command_to_service(&["safe-to-stop", exporters[1].host()])?;
+            assert_ne!(code, 0, "the stop that the old release approved is forgotten: {said}");
+        }
+        wait_for_yes(&exporters[0])?;
+    }
+    Ok(())
+}
+
+fn wait_for_yes(exporter: &HostExporter) -> Result<()> {
+    let ask = || exporter.command_to_service(&["safe-to-stop", exporter.host()]);
+    until("a yes", DEFAULT_TIMEOUT, || (ask().ok()?.0 == 0).then_some(())).with_context(|| format!("{:?}", ask()))
+}
+
+/// Waits for a new round in which a report could be read. After the first and the second step, one exporter has only those of the
+/// other release.
+fn wait_for_reports(exporter: &HostExporter) -> Result<()> {
+    let last =
+        || exporter.page().ok()?.value("gjallarhorn_source_last_success_timestamp_seconds", &[r#"source="exporters""#]);
+    let before = last();
+    until("a report", DEFAULT_TIMEOUT, || (last() > before).then_some(())).with_context(|| exporter.log())
+}
