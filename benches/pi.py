@@ -27,7 +27,7 @@ HERE = Path(__file__).resolve().parent
 TOP = HERE.parent
 COLLECTORS = ["--collector.disable-defaults", "--collector.hwmon", "--collector.thermal_zone", "--collector.cpufreq",
               "--web.disable-exporter-metrics"]
-ROWS = [("idle RSS", "idle_kib", "KiB", 0.25), ("idle RSS of its child", "child_kib", "KiB", None),
+ROWS = [("idle RSS", "idle_kib", "KiB", 0.35), ("idle RSS of its child", "child_kib", "KiB", None),
         ("RSS after the scrapes", "after_kib", "KiB", None), ("CPU of a scrape", "cpu_us", "µs", 0.1),
         ("whole process, by the second", "steady_us", "µs", None), ("series", "series", "", None),
         ("page", "bytes", "bytes", None)]

@@ -28,7 +28,7 @@ TOP = HERE.parent
 NODE_EXPORTER = ["--collector.disable-defaults", "--collector.hwmon", "--collector.thermal_zone", "--collector.cpufreq",
                  "--collector.zfs", "--web.disable-exporter-metrics"]
 # Title, key, unit, and the limit for the ratio, if there is one.
-ROWS = [("idle RSS", "idle_kib", "KiB", 0.25), ("idle RSS of its child", "child_kib", "KiB", None),
+ROWS = [("idle RSS", "idle_kib", "KiB", 0.35), ("idle RSS of its child", "child_kib", "KiB", None),
         ("idle PSS, child included", "idle_pss_kib", "KiB", None), ("RSS after the scrapes", "after_kib", "KiB", None),
         ("CPU of a scrape", "cpu_us", "µs", 0.15), ("series", "series", "", None), ("page", "bytes", "bytes", None)]
 

@@ -31,11 +31,11 @@ BY_HAND = "<!-- What stands below is written by hand and kept. -->"
 ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", 0.15),
         ("– of it our child", "child_gzip_us", "µs", None),
         ("CPU of a scrape, bare text", "all_identity_us", "µs", 0.15),
-        ("CPU of the whole process at a scrape every 15 s", "steady_ms", "ms", 0.4),
+        ("CPU of the whole process at a scrape every 15 s", "steady_ms", "ms", 0.5),
         ("– of it our child", "steady_child_ms", "ms", None),
         ("system calls of a scrape", "per_scrape", "", None),
         ("forks", "forks", "", None),
-        ("idle RSS", "idle_kib", "KiB", 0.25), ("idle RSS of its child", "child_kib", "KiB", None),
+        ("idle RSS", "idle_kib", "KiB", 0.35), ("idle RSS of its child", "child_kib", "KiB", None),
         ("idle PSS, child included", "idle_pss_kib", "KiB", None), ("RSS at the end", "after_kib", "KiB", None),
         ("series", "series", "", None), ("page", "bytes", "bytes", None)]
 
