@@ -100,6 +100,7 @@ fn a_job_keeps_its_output_and_its_exit_code() {
 }
 
 #[test]
+#[ignore = "needs rsync"]
 fn the_exit_code_of_a_real_rsync_says_how_good_the_copy_is() {
     let host = Host::new();
     let (from, to) = (host.path("from"), host.path("to"));
