@@ -11,7 +11,7 @@ use crate::policy::Policy;
 use crate::render::{self, Draft, FiringGroup};
 use crate::state::{Group, RestoreError, State};
 use crate::time::Timestamp;
-use crate::webhook::Webhook;
+use crate::webhook::{Labels, Webhook};
 
 /// Decides which notifications the targets are sent.
 #[derive(Clone, Debug)]
@@ -128,6 +128,11 @@ impl Engine {
     /// The groups that fire, the most severe first, then the oldest.
     pub fn firing_groups(&self) -> Vec<FiringGroup> {
         render::firing_groups(&self.state, &self.policy)
+    }
+
+    /// The labels of each firing alert of a group.
+    pub fn firing_labels(&self, group: &GroupId) -> Vec<Labels> {
+        self.state.groups.get(group).into_iter().flat_map(Group::firing).map(|alert| alert.labels.to_labels()).collect()
     }
 
     /// The groups of a sender that fire.

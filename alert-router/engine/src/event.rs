@@ -81,7 +81,7 @@ pub enum Event {
         /// The alerts.
         alerts: Vec<AlertKey>,
     },
-    /// A person works on the alerts of a group. There are no reminders until another alert fires.
+    /// A person works on the alerts of a group. There are no reminders for a day, or until another alert fires.
     Acknowledged {
         /// The group.
         group: GroupId,

@@ -8,7 +8,7 @@ use crate::state::State;
 use crate::text::day_and_time;
 
 impl State {
-    /// Ends the reminders of a group, and shows in its message that somebody is on it.
+    /// Pauses the reminders of a group, and shows in its message that somebody is on it.
     pub(super) fn acknowledge(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let at = context.at;
         if self.groups.get(id).is_some_and(|group| group.open) {

@@ -75,8 +75,8 @@ impl State {
         }
     }
 
-    /// Makes a notification refer to the groups as this engine has replayed them. It continues the episode of a flapping alert and
-    /// reminds less often, so its numbers may be lower. A revision that is too high would hide the next change.
+    /// Makes a notification refer to the groups as this engine has replayed them. It has other ids for its own alerts, and continues
+    /// the episode of a flapping alert.
     fn align(&mut self, policy: &Policy, notification: &mut Notification) {
         for notified in &mut notification.groups {
             if !self.groups.contains_key(&notified.group) {
@@ -89,7 +89,7 @@ impl State {
                 }
             }
             if let Some(group) = self.groups.get(&notified.group) {
-                (notified.episode, notified.revision) = (group.episode, notified.revision.min(group.revision));
+                notified.episode = group.episode;
             }
         }
     }

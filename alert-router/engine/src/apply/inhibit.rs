@@ -20,6 +20,8 @@ const END_WAIT: Duration = Duration::from_secs(90);
 /// An alert that no webhook has mentioned for this long inhibits no others: it may have ended while it was silenced, which
 /// Alertmanager does not report. It repeats a firing alert every four hours.
 const MAX_SILENCE: Duration = Duration::from_secs(5 * 3600);
+/// A critical alert that begins so much later than its cause is news: nobody reads the old message again.
+const LATER: Duration = Duration::from_secs(15 * 60);
 /// The most alerts that are tried as the one that inhibits another.
 const MAX_TRIED: usize = 16;
 
@@ -111,7 +113,19 @@ impl State {
         let is_reported = |source: &&AlertRef| {
             self.groups.get(&source.group).is_some_and(|group| at.since(group.last_webhook_at) < MAX_SILENCE)
         };
-        self.inhibitions.sources(alert).take(MAX_TRIED).filter(is_reported).find(is_sent_to_all).cloned()
+        let would_hide = |source: &AlertRef| {
+            let is_muted = |group: &Group| group.is_acknowledged() || group.suppression.is_some();
+            let is_later = alert.key.starts_at.since(source.key.starts_at) > LATER;
+            self.inhibitions.is_critical_and_new_to(alert, source)
+                && (is_later || self.groups.get(&source.group).is_some_and(is_muted))
+        };
+        self.inhibitions
+            .sources(alert)
+            .take(MAX_TRIED)
+            .filter(is_reported)
+            .filter(|source| !would_hide(source))
+            .find(is_sent_to_all)
+            .cloned()
     }
 
     /// The text of each of these alerts, for the ledger.

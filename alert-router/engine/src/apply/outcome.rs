@@ -25,7 +25,14 @@ impl State {
         }
         target_state.last_attempt = attempt.number;
         target_state.last_was_retry = notification.retried;
-        target_state.in_flight = Some(Box::new(notification.clone()));
+        let in_flight = target_state.in_flight.insert(Box::new(notification.clone()));
+        // An earlier release may have counted changes that this one does not replay. A revision that is too high hides the next one.
+        for notified in &mut in_flight.groups {
+            notified.revision = self
+                .groups
+                .get(&notified.group)
+                .map_or(notified.revision, |group| notified.revision.min(group.revision));
+        }
         record_for_groups(context, notification, DecisionKind::Started, notification.kind.description());
     }
 
@@ -131,6 +138,15 @@ impl State {
         self.report_stopped_target(context, target, reason);
     }
 
+    /// Tries the stopped targets of a group soon. One wrong answer of a proxy may have stopped them.
+    pub(super) fn retry_stopped_targets(&mut self, group: &Group, at: Timestamp) {
+        for (target, state) in &mut self.target_states {
+            if state.stop_reason.is_some() && group.delivery_states.contains_key(target) {
+                state.not_before = state.not_before.min(at.after(retry::STOPPED_CRITICAL));
+            }
+        }
+    }
+
     /// Records a failed attempt. The notification is retried later. If the outcome is `ambiguous`, the message may have arrived.
     fn postpone(&mut self, context: &mut Context<'_>, notification: &Notification, reason: &str, ambiguous: bool) {
         let target = &notification.attempt.target;
@@ -160,6 +176,10 @@ impl State {
         let is_digest = notification.groups.len() > 1;
         if !is_digest && (notification.plain || !notification.can.edit) {
             for notified in &notification.groups {
+                if notification.announces() {
+                    let policy = context.policy;
+                    self.update_group(policy, &notified.group, |group| group.fall_back(notified, policy));
+                }
                 self.dead_letter(context, &notified.group, target, reason);
             }
             return;
@@ -212,6 +232,17 @@ impl TargetState {
 }
 
 impl Group {
+    /// A new message was refused for good. Unless another target has announced it, the fallbacks get the rest of the episode.
+    fn fall_back(&mut self, refused: &NotifiedGroup, policy: &Policy) {
+        let mut heard = self
+            .delivery_states
+            .iter()
+            .filter(|(name, _)| policy.targets.get(name).is_some_and(|target| !target.silent));
+        if !heard.any(|(_, delivery)| delivery.announced_revision >= refused.revision) {
+            self.fallbacks.clear();
+        }
+    }
+
     /// Records what the target has received. `message` is the new or edited message, if it can be edited.
     fn record_delivery(
         &mut self,

@@ -1,11 +1,16 @@
 //! Decides when a repeated webhook becomes a reminder.
 
+use std::time::Duration;
+
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::names::GroupId;
 use crate::policy::Severity;
 use crate::state::Group;
 use crate::text::duration;
+
+/// How long "I'm on it" holds reminders back.
+const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
 
 impl Group {
     /// Makes a reminder due when a webhook repeats the group and the interval has passed since the last message.
@@ -15,6 +20,7 @@ impl Group {
     /// the sender counts from its own first webhook, which was a little earlier.
     pub(super) fn remind_if_due(&mut self, context: &mut Context<'_>, id: &GroupId, webhook_reason: &str) {
         let (at, policy) = (context.at, context.policy);
+        self.acknowledged_at.take_if(|since| at.since(*since) >= ACKNOWLEDGED);
         let deliveries = self.delivery_states.values().filter(|delivery| delivery.episode == self.episode);
         let last_message = deliveries.filter_map(|delivery| delivery.sent_at).chain(self.reminded_at).max();
         let still_reported = self.uninhibited().any(|alert| !alert.absent);

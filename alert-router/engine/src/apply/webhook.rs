@@ -93,6 +93,9 @@ impl State {
         if group.open {
             group.maintenance_until = self.maintenance_until(&group, at);
         }
+        if group.firing().any(|alert| alert.severity == Severity::Critical && alert.fired_revision > revision_before) {
+            self.retry_stopped_targets(&group, at);
+        }
         self.put_back(context.policy, id.clone(), group);
         self.update_inhibitions(context, id, revision_before);
     }

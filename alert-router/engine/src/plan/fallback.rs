@@ -40,9 +40,9 @@ pub(crate) fn pending_or_fallback(
     Some(Pending { since: due_at, ready_at: own.ready_at.max(due_at), unaccepted, ..own })
 }
 
-/// Whether a fallback was sent the alerts that `target` has not accepted, so that its own message makes no sound.
+/// Whether a fallback was sent the alerts and the reminder that `target` has not accepted, so that its own message makes no sound.
 pub(super) fn has_announced(group: &Group, target: &TargetName) -> bool {
-    let newest = group.uninhibited().map(|alert| alert.fired_revision).max().unwrap_or(1);
+    let newest = group.uninhibited().map(|alert| alert.fired_revision).max().unwrap_or(1).max(group.reminder_revision);
     let others = group.fallbacks.keys().filter(|fallback| *fallback != target);
     others.filter_map(|fallback| group.delivery_state(fallback)).any(|sent| sent.announced_revision >= newest)
 }

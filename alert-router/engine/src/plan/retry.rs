@@ -18,6 +18,8 @@ const UNREACHABLE: [u64; 6] = [1, 2, 4, 8, 16, 30];
 const SUSPECT_MESSAGE: [u64; 4] = [60, 120, 300, 600];
 /// The longest wait that is accepted from a target.
 const MAX_HINT: Duration = Duration::from_secs(900);
+/// How long a new critical alert waits for a stopped target. A storm must not become a storm of invalid requests.
+pub(crate) const STOPPED_CRITICAL: Duration = Duration::from_secs(60);
 /// How long a target is stopped that no longer exists or refuses the credential.
 pub(crate) const STOPPED: Duration = Duration::from_secs(3600);
 

@@ -100,7 +100,9 @@ impl Content {
             duration: group.ended_at().map(|ended_at| duration(ended_at.since(group.started_at()))),
             timeline: timeline(group).skip(hidden_entries).cloned().collect(),
             older_entries: group.dropped_timeline_entries + hidden_entries as u64,
-            links: main_alert.map(|alert| links::for_alert(id, group, alert, policy)).unwrap_or_default(),
+            links: main_alert
+                .map(|alert| links::for_alert(id, group, alert, policy, notification.at))
+                .unwrap_or_default(),
             footer: footer(group, notification),
             main_message_link: main_message.and_then(|message| message.link.clone()),
             thread_root: delivery.and_then(|delivery| delivery.thread_root.clone()),

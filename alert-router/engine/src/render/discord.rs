@@ -35,7 +35,10 @@ pub(super) fn render(content: &Content, mentions: Mentions, notification: &Notif
     let text = text(content, notification, &mentions, has_embed);
     if !has_embed {
         let silent = is_silent(content, notification) || content.resolved;
-        return DiscordMessage { content: text, mentions, silent, ..DiscordMessage::default() };
+        // The links of the main message may have expired, and it is far up in the channel.
+        let is_reminder = notification.kind == Kind::Reminder && !notification.plain;
+        let links = if is_reminder { buttons(&content.links) } else { Vec::new() };
+        return DiscordMessage { content: text, links, mentions, silent, ..DiscordMessage::default() };
     }
     let (description, is_complete) = description(content);
     DiscordMessage {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::names::GroupId;
 use crate::policy::{Action, Policy};
 use crate::state::{Group, OWN_SOURCE, TrackedAlert};
+use crate::time::Timestamp;
 use crate::webhook::Labels;
 
 /// How the alert rules name a runbook of this project: by its path on the router.
@@ -24,8 +25,14 @@ pub(super) struct Link {
 }
 
 /// The links of a group, from the annotations of its main alert.
-pub(super) fn for_alert(id: &GroupId, group: &Group, alert: &TrackedAlert, policy: &Policy) -> Vec<Link> {
-    let actions = action_links(id, group, policy);
+pub(super) fn for_alert(
+    id: &GroupId,
+    group: &Group,
+    alert: &TrackedAlert,
+    policy: &Policy,
+    at: Timestamp,
+) -> Vec<Link> {
+    let actions = action_links(id, group, policy, at);
     let dashboard = annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
     let silence = match &*alert.silence_url {
         // A resolved alert needs no silence.
@@ -38,16 +45,16 @@ pub(super) fn for_alert(id: &GroupId, group: &Group, alert: &TrackedAlert, polic
     runbook(alert, policy).into_iter().chain(actions).chain(others).collect()
 }
 
-/// How long a link to an action is valid.
+/// How long a link to an action is valid after its message was sent or edited.
 const VALID: Duration = Duration::from_secs(14 * 24 * 3600);
 
 /// The links with which a person acts on a group that fires.
-fn action_links(id: &GroupId, group: &Group, policy: &Policy) -> Vec<Link> {
+fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
     let Some(links) = policy.action_links.as_ref().filter(|_| group.open && group.source != OWN_SOURCE) else {
         return Vec::new();
     };
     let possible = Action::ALL.into_iter().filter(|action| links.can_silence || *action != Action::Silence);
-    let url = |action| links.link(action, id, group.episode, group.opened_at.after(VALID));
+    let url = |action| links.link(action, id, group.episode, at.after(VALID));
     possible.filter_map(|action: Action| link(action.label(), &url(action))).collect()
 }
 

@@ -151,6 +151,13 @@ impl Inhibitions {
         true
     }
 
+    /// Whether an alert is critical, and not inhibited by `source` so far.
+    pub(crate) fn is_critical_and_new_to(&self, alert: &AlertRef, source: &AlertRef) -> bool {
+        self.alerts
+            .get(alert)
+            .is_some_and(|entry| entry.severity == Severity::Critical && entry.inhibited_by.as_ref() != Some(source))
+    }
+
     /// Whether other alerts can inhibit this one.
     pub(crate) fn is_target(&self, alert: &AlertRef) -> bool {
         self.alerts.get(alert).is_some_and(|entry| !entry.target_in.is_empty())

@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::names::{AlertKey, AlertRef};
 use crate::policy::Severity;
 use crate::time::Timestamp;
-use crate::webhook::{Alert, Labels, Status};
+use crate::webhook::{Alert, Labels, Status, grafana};
 
 /// The annotations that messages are made of. The others are not stored.
 const STORED_ANNOTATIONS: [&str; 9] =
@@ -119,8 +119,10 @@ impl TrackedAlert {
         replace(&mut self.dashboard_url, &alert.dashboard_url);
         replace(&mut self.silence_url, &alert.silence_url);
         replace(&mut self.value, &alert.value);
-        let stored = || pairs(&alert.annotations).filter(|(name, _)| STORED_ANNOTATIONS.contains(name));
-        if !alert.annotations.is_empty() && !self.annotations.iter().eq(stored()) {
+        let replaced = grafana::annotations(alert);
+        let annotations = replaced.as_ref().unwrap_or(&alert.annotations);
+        let stored = || pairs(annotations).filter(|(name, _)| STORED_ANNOTATIONS.contains(name));
+        if !annotations.is_empty() && !self.annotations.iter().eq(stored()) {
             self.annotations = PackedLabels::new(stored());
             changed = true;
         }

@@ -26,7 +26,7 @@ fn nobody_is_reminded_of_what_somebody_works_on() {
     world.apply(&Event::Acknowledged { group: group(&world) });
     assert!(world.engine.firing_groups()[0].acknowledged);
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit]);
-    for _ in 0..30 {
+    for _ in 0..20 {
         world.wait(HOUR).receive(hook("odin", &[critical("tank")]));
         assert_eq!(world.deliver_all(&discord()), []);
     }
@@ -87,4 +87,26 @@ fn a_silenced_alert_is_not_reported_as_lost() {
     // The silence is over, and still nothing is heard.
     world.wait(6 * 24 * HOUR).apply(&Event::Clock);
     assert_eq!((world.engine.firing_groups().len(), world.decided(DecisionKind::Forgotten)), (0, 1));
+}
+
+#[test]
+fn reminders_return_a_day_after_somebody_said_that_they_are_on_it() {
+    let mut world = World::new(policy());
+    world.receive(hook("odin", &[critical("tank")])).deliver_all(&discord());
+    world.apply(&Event::Acknowledged { group: group(&world) });
+    let reminds = |_: &u64| {
+        world.wait(HOUR).receive(hook("odin", &[critical("tank")])).deliver_all(&discord()).contains(&Kind::Reminder)
+    };
+    assert_eq!((1..30).filter(reminds).collect::<Vec<_>>(), [24, 28]);
+    assert!(!world.engine.firing_groups()[0].acknowledged);
+}
+
+#[test]
+fn a_reminder_has_buttons_that_are_valid_from_when_it_is_sent() {
+    let mut world = World::new(with_links(true));
+    world.receive(hook("odin", &[critical("tank")])).deliver_all(&discord());
+    let reminder = world.wait(16 * 24 * HOUR).receive(hook("odin", &[critical("tank")])).deliver_next(&discord());
+    let (links, until) = (world.discord(&reminder).links, world.now.after(Duration::from_secs(14 * 24 * HOUR)));
+    assert_eq!((reminder.kind, links.len()), (Kind::Reminder, 2));
+    assert!(links.iter().all(|link| link.url.contains(&until.secs().to_string())), "{links:?}");
 }

@@ -72,3 +72,45 @@ fn the_fallback_stays_until_discord_is_back() {
     world.wait(4 * HOUR).receive(hook("a", &[critical("tank"), critical("usb")]));
     assert_eq!(world.deliver_next(&mail()).kind, Kind::Reminder);
 }
+
+#[test]
+fn reminders_ring_again_when_discord_is_back() {
+    let mut world = World::new(mail_after_discord());
+    world.receive(hook("a", &[critical("tank")]));
+    fail(&mut world);
+    world.wait(6 * MINUTE).deliver_next(&mail());
+    world.wait(4 * MINUTE).deliver_next(&discord());
+    let reminder = world.wait(4 * HOUR).receive(hook("a", &[critical("tank")])).deliver_next(&discord());
+    let message = world.discord(&reminder);
+    assert_eq!((reminder.kind, message.silent, message.mentions.roles), (Kind::Reminder, false, vec![42]));
+}
+
+#[test]
+fn a_refused_alert_goes_to_the_fallback_and_a_refused_edit_does_not() {
+    let mut world = World::new(mail_after_discord());
+    let refuse = |world: &mut World| {
+        for _ in 0..2 {
+            let notification = world.start(&discord()).unwrap();
+            world.answer(&notification, Outcome::Refused { reason: "Discord 400".to_owned() });
+        }
+        world.deliver_all(&mail())
+    };
+    world.receive(hook("a", &[critical("tank")])).deliver_next(&discord());
+    assert_eq!(refuse(world.wait(MINUTE).receive(hook("a", &[critical("tank"), warning("usb")]))), []);
+    assert_eq!(refuse(world.receive(hook("b", &[critical("old")]))), [Kind::Firing]);
+}
+
+#[test]
+fn a_stopped_target_is_tried_a_minute_after_a_new_critical_alert() {
+    let mut world = World::new(policy());
+    let notification = world.receive(hook("a", &[critical("tank")])).start(&discord()).unwrap();
+    world.answer(&notification, Outcome::Gone { reason: "404".to_owned() });
+    let [in_a_minute, in_an_hour] =
+        [MINUTE + 2, HOUR].map(|time| Next::WaitUntil(world.now.after(Duration::from_secs(time))));
+    world.wait(1).receive(hook("a", &[critical("tank")])).receive(hook("b", &[warning("usb")]));
+    assert_eq!(world.engine.next(&discord(), world.now), in_an_hour);
+    for pool in ["c", "d"] {
+        world.wait(1).receive(hook(pool, &[critical(pool)]));
+        assert_eq!(world.engine.next(&discord(), world.now), in_a_minute);
+    }
+}

@@ -1,7 +1,7 @@
 //! An alert that another one explains is not announced by itself: the message of the other one lists it.
 
 use gjallarhorn_engine::{
-    Alert, DecisionKind, InhibitRule, Kind, Matcher, Next, Notification, Policy, Route, TargetName, Timestamp,
+    Alert, DecisionKind, Event, InhibitRule, Kind, Matcher, Next, Notification, Policy, Route, TargetName, Timestamp,
 };
 
 use crate::support::{HOUR, MINUTE, World, discord, hook, labels, mail, over, policy};
@@ -222,4 +222,40 @@ fn an_alert_that_may_have_ended_hides_no_others() {
     world.wait(3).deliver_all(&discord());
     world.wait(MINUTE).receive(hook("pools", &[alert("Pool", "critical", "pi-1")]));
     assert!(world.wait(90).deliver_all(&discord()).contains(&Kind::Firing));
+}
+
+#[test]
+fn a_new_critical_alert_is_not_hidden_behind_an_old_or_acknowledged_cause() {
+    for (severity, minutes, is_acknowledged, is_sent) in [
+        ("critical", 5, false, false),
+        ("critical", 20, false, true),
+        ("critical", 5, true, true),
+        ("warning", 20, true, false),
+    ] {
+        let mut world = World::new(rules(&[("Pool", "Files")]));
+        let pool = alert("Pool", "critical", "odin");
+        fire(&mut world, &pool);
+        world.deliver_all(&mail());
+        if is_acknowledged {
+            world.apply(&Event::Acknowledged { group: world.engine.firing_groups()[0].id.clone() });
+        }
+        let starts_at = pool.starts_at.after(std::time::Duration::from_secs(minutes * MINUTE));
+        fire(world.wait(minutes * MINUTE), &Alert { starts_at, ..alert("Files", severity, "odin") });
+        assert_eq!(
+            world.deliver_all(&mail()) == [Kind::Firing],
+            is_sent,
+            "{severity} after {minutes} min, {is_acknowledged}"
+        );
+    }
+}
+
+#[test]
+fn acknowledging_a_cause_does_not_announce_what_its_message_lists() {
+    let mut world = World::new(rules(&[("Pool", "Files")]));
+    let alerts = ["Pool", "Files"].map(|name| alert(name, "critical", "odin"));
+    alerts.iter().for_each(|alert| fire(&mut world, alert));
+    let group = world.wait(5).deliver_next(&mail()).groups[0].group.clone();
+    world.apply(&Event::Acknowledged { group });
+    alerts.iter().for_each(|alert| fire(world.wait(HOUR).configure(), alert));
+    assert_eq!(world.wait(5 * MINUTE).deliver_all(&mail()), []);
 }

@@ -6,6 +6,7 @@ mod fallback;
 mod format_1;
 mod golden;
 mod gone;
+mod grafana;
 mod inhibitions;
 mod late;
 mod limits;

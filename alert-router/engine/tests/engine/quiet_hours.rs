@@ -79,3 +79,13 @@ fn infos_a_silent_target_and_a_route_without_quiet_hours_do_not_wait() {
     world.receive(hook("a", &[warning("tank")]));
     assert_eq!(world.deliver_all(&discord()), [Kind::Firing]);
 }
+
+#[test]
+fn six_warnings_that_arrive_at_odd_milliseconds_ring_once() {
+    let mut world = World::new(night());
+    for pool in ["a", "b", "c", "d", "e", "f"] {
+        world.now.0 += 1370;
+        world.receive(hook(pool, &[warning(pool)]));
+    }
+    assert_eq!(world.wait(UNTIL_MORNING - 30).deliver_all(&discord()), [Kind::Digest(Digest::Held)]);
+}
