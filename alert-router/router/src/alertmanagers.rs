@@ -1,6 +1,6 @@
 //! The API of all Alertmanagers that send to this router.
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, anyhow, bail};
 use gjallarhorn_client::{Client, Method, Request, Response, Settings};
 use gjallarhorn_engine::{Labels, Timestamp};
 use serde::Deserialize;
@@ -57,6 +57,21 @@ impl Alertmanagers {
             }
         }
         Ok(all)
+    }
+
+    /// The alerts of those Alertmanagers that answer.
+    ///
+    /// # Errors
+    /// None does.
+    pub(crate) async fn ask_any(&self) -> Result<Answer> {
+        let (mut all, mut failure) = (None::<Answer>, anyhow!("there is no Alertmanager"));
+        for url in &self.urls {
+            match self.get::<Vec<Group>>(&format!("{url}/api/v2/alerts/groups")).await {
+                Ok(groups) => all.get_or_insert_default().groups.extend(groups),
+                Err(error) => failure = error,
+            }
+        }
+        all.ok_or(failure)
     }
 
     /// Silences all alerts that have these labels until then, and returns the id of the silence. One Alertmanager is enough, because it tells the

@@ -50,15 +50,25 @@ fn a_person_acts_on_an_alert_with_the_links_of_its_message() -> Result<()> {
         peer.messages().iter().any(|message| text(message).contains("somebody is on it")).then_some(())
     })?;
 
+    // So far the alerts could have come from Grafana.
+    ensure!(press(&silence)?.text().contains("does not have this alert") && silences()?.is_empty());
+    let fire = |alerts: Value| {
+        http::post(&api("alerts"), &[("Content-Type", "application/json")], alerts.to_string().as_bytes())
+    };
+    let active = || Some(http::get(&api("alerts/groups?silenced=false")).ok()?.text());
+    fire(json!([alert("tank"), alert("usb")]))?;
+    until("both alerts", DEFAULT_TIMEOUT, || active().filter(|text| text.contains("tank") && text.contains("usb")))?;
+    let both =
+        json!({"version": "4", "groupKey": "odin", "receiver": "router", "alerts": [alert("tank"), alert("usb")]});
+    ensure!(router.post(both.to_string().as_bytes())?.status == 200);
     ensure!(press(&silence)?.text().contains("Silenced for 4 hours"));
     ensure!(press(&silence)?.text().contains("already"));
     let made = silences()?;
-    ensure!(made.len() == 1, "{made:#?}");
-    let matchers = made[0]["matchers"].as_array().context("no matchers")?;
-    ensure!(
-        matchers.len() == 4 && matchers.iter().any(|one| one["name"] == "pool" && one["value"] == "tank"),
-        "{made:#?}"
-    );
+    ensure!(made.len() == 2, "{made:#?}");
+    fire(json!([alert("photos")]))?;
+    let text =
+        until("the alert that nobody silenced", DEFAULT_TIMEOUT, || active().filter(|text| text.contains("photos")))?;
+    ensure!(!text.contains("tank") && !text.contains("usb"), "{text}");
     ensure!(made[0]["status"]["state"] == "active", "{made:#?}");
     let url = format!("--alertmanager.url=http://127.0.0.1:{}", alertmanager.port);
     let queried = chain::peer("amtool").args(["silence", "query", &url]).run(DEFAULT_TIMEOUT)?;
@@ -102,13 +112,16 @@ fn a_person_holds_the_messages_about_a_host_with_a_button() -> Result<()> {
 }
 
 /// A critical alert about the host odin.
-fn webhook() -> Value {
-    let alert = json!({
+fn alert(pool: &str) -> Value {
+    json!({
         "status": "firing", "startsAt": "2026-12-01T02:00:00Z",
-        "labels": {"alertname": "PoolDegraded", "instance": "odin", "severity": "critical", "pool": "tank"},
-        "annotations": {"summary": "odin: pool tank DEGRADED, can lose 0 more disks. Replace one now"},
-    });
-    json!({"version": "4", "groupKey": "odin", "status": "firing", "receiver": "router", "alerts": [alert]})
+        "labels": {"alertname": "PoolDegraded", "instance": "odin", "severity": "critical", "pool": pool},
+        "annotations": {"summary": format!("odin: pool {pool} DEGRADED, can lose 0 more disks. Replace one now")},
+    })
+}
+
+fn webhook() -> Value {
+    json!({"version": "4", "groupKey": "odin", "status": "firing", "receiver": "router", "alerts": [alert("tank")]})
 }
 
 /// Everything that the message has now.

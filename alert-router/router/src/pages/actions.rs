@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use gjallarhorn_engine::{Action, ActionLinks, Event, FiringGroup, GroupId, Suppression, Timestamp};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
@@ -17,6 +17,8 @@ use crate::shared::Shared;
 pub const PATH: &str = "/act";
 /// How long a silence lasts; the label of the link says so too.
 const SILENCE: Duration = Duration::from_secs(4 * 3600);
+/// The most silences that one link makes.
+const MAX_SILENCES: usize = 100;
 
 /// How the engine makes the links; `external_url` is where phones reach the router.
 #[must_use]
@@ -62,7 +64,9 @@ impl Actions {
             Ok((wish, group)) => {
                 let form = format!("<form method=\"post\"><button>{}</button></form>", wish.action.label());
                 let effect = match wish.action {
-                    Action::Acknowledge => "The message will show that somebody is on it. There are no more reminders.",
+                    Action::Acknowledge => {
+                        "The message will show that somebody is on it. There are no reminders for a day."
+                    }
                     Action::Silence => "Alertmanager sends nothing about this for 4 hours.",
                 };
                 answer(200, wish.action.label(), &format!("<h1>{}</h1><p>{effect}</p>{form}", escape(&group.line)))
@@ -80,7 +84,7 @@ impl Actions {
             Action::Acknowledge if group.acknowledged => answer(200, "Noted", "<h1>Somebody is on it already</h1>"),
             Action::Acknowledge => {
                 let event = Event::Acknowledged { group: wish.group };
-                self.submit(event, answer(200, "Noted", "<h1>Noted. There are no more reminders</h1>")).await
+                self.submit(event, answer(200, "Noted", "<h1>Noted. There are no reminders for a day</h1>")).await
             }
             Action::Silence => self.silence(&group).await,
         }
@@ -103,11 +107,26 @@ impl Actions {
         self.submit(event, answer(200, "Silenced", "<h1>Silenced for 4 hours</h1>")).await
     }
 
+    /// One silence for each alert. The labels that they share would also match alerts that nobody has seen.
     async fn silence_in_alertmanager(&self, group: &FiringGroup, until: Timestamp) -> Result<()> {
         let alertmanagers =
             self.alertmanagers.as_ref().context("`alertmanagers` is missing in the router's configuration")?;
-        let id = alertmanagers.silence(&group.shared_labels, until).await?;
-        tracing::info!(id, group = group.id.0, "silenced in Alertmanager");
+        let known = alertmanagers.ask_any().await?;
+        let mut alerts = self.shared.engine().firing_labels(&group.id);
+        alerts.retain(|labels| known.has(labels));
+        let count = alerts.len();
+        ensure!(
+            count > 0,
+            "Alertmanager does not have this alert. If Grafana or another program sent it, silence it there"
+        );
+        ensure!(count <= MAX_SILENCES, "These are {count} alerts. Make one silence for them in Alertmanager");
+        for (done, labels) in alerts.iter().enumerate() {
+            let id = alertmanagers
+                .silence(labels, until)
+                .await
+                .with_context(|| format!("{done} of {count} alerts are silenced"))?;
+            tracing::info!(id, group = group.id.0, "silenced in Alertmanager");
+        }
         Ok(())
     }
 

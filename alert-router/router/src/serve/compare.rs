@@ -107,6 +107,11 @@ pub struct Answer {
 }
 
 impl Answer {
+    /// Whether Alertmanager has an alert with exactly these labels.
+    pub(crate) fn has(&self, labels: &BTreeMap<String, String>) -> bool {
+        self.alerts().any(|alert| alert.labels == *labels)
+    }
+
     fn alerts(&self) -> impl Iterator<Item = &Alert> {
         self.groups.iter().flat_map(|group| &group.alerts)
     }
