@@ -35,7 +35,7 @@ discord:
     webhook_url_file: /etc/gjallarhorn/discord-webhook
     mentions:
       critical:
-        roles: [123456789012345678]
+        roles: ["123456789012345678"]
       warning:
         users: []
     # thread_id: 123456789012345678

@@ -51,3 +51,6 @@ images=$(helm template "$chart" | grep ' image: '; helm template "$chart" --set 
 ! grep -v ' image: localhost/' <<<"$images" || fail "an image is pulled from a registry that nobody named"
 [[ $(helm template "$chart" --set router.config.external_url=http://pi.lan) == *'"http://pi.lan/runbooks/'* ]] ||
   fail "no dashboard links to the router's runbooks"
+mention() { helm template "$chart" --values - <<<"router: {config: {discord: {phone: {mentions: {critical: {roles: [$1]}}}}}}"; }
+[[ $(mention '"1234567890123456789"') == *1234567890123456789* ]] || fail "an id of Discord is changed"
+! mention 1234567890123456789 >/dev/null 2>&1 || fail "an id of Discord that Helm has rounded is accepted"

@@ -15,6 +15,15 @@
 {{- if not .timeZone }}
 {{- $_ := set $defaults "timing" (dict "quiet_hours" "off") }}
 {{- end }}
+{{- range $target, $discord := .config.discord }}
+{{- $ids := list ($discord).thread_id }}
+{{- range ($discord).mentions }}{{ range . }}{{ $ids = concat $ids (default list .) }}{{ end }}{{ end }}
+{{- range $ids }}
+{{- if kindIs "float64" . }}
+{{- fail (printf "router.config.discord.%s: put each id in quotes, because Helm changes the last digits of such a number" $target) }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- $config := mergeOverwrite $defaults (deepCopy .config) }}
 apiVersion: v1
 kind: ConfigMap

@@ -4,6 +4,7 @@
 //! (`Retry-After`, `X-RateLimit-…`) and error code, and [`rate_limiter`] says when the next request may follow. serenity's
 //! own HTTP client is not used: it drops `Retry-After` and prints tokens in its errors.
 
+mod id;
 pub mod quotas;
 pub mod rate_limiter;
 pub mod request;
@@ -36,7 +37,7 @@ pub struct Discord {
     #[serde(default)]
     pub mentions: MentionsBySeverity,
     /// A thread or forum post to write into.
-    #[serde(default)]
+    #[serde(default, deserialize_with = "id::optional")]
     pub thread_id: Option<u64>,
     /// Allow `http://` to this machine, for tests against a fake Discord.
     #[serde(default)]
@@ -61,8 +62,10 @@ pub struct MentionsBySeverity {
 #[serde(deny_unknown_fields, default)]
 pub struct Mention {
     /// Role ids.
+    #[serde(deserialize_with = "id::list")]
     pub roles: Vec<u64>,
     /// User ids.
+    #[serde(deserialize_with = "id::list")]
     pub users: Vec<u64>,
 }
 
@@ -136,7 +139,11 @@ impl Discord {
     /// An HTTPS client for Discord, or for a fake one if the configuration says so.
     fn client(&self, credentials: &Credentials) -> Result<Client> {
         let extra_roots = credentials.certificate(self.extra_root_file.as_deref());
-        let settings = Settings { extra_roots, plain_loopback: self.allow_http_loopback, ..Settings::default() };
+        // Discord requires this form.
+        let home = gjallarhorn_release::published("README.md").unwrap_or_else(|| "gjallarhorn".to_owned());
+        let user_agent = format!("DiscordBot ({home}, {})", env!("CARGO_PKG_VERSION"));
+        let settings =
+            Settings { user_agent, extra_roots, plain_loopback: self.allow_http_loopback, ..Settings::default() };
         Ok(Client::new(settings)?)
     }
 

@@ -38,12 +38,21 @@ impl WebhookUrl {
         }
         let (base, query) = text.split_once('?').unwrap_or((text, ""));
         let base = base.trim_end_matches('/');
-        let (_, path) = base.split_once("/webhooks/").ok_or(WebhookUrlError::Shape)?;
+        let (api, path) = base.split_once("/webhooks/").ok_or(WebhookUrlError::Shape)?;
         let (id, token) = path.split_once('/').ok_or(WebhookUrlError::Shape)?;
         if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_digit()) || token.is_empty() || token.contains('/') {
             return Err(WebhookUrlError::Shape);
         }
         let in_query = query.split('&').find_map(|pair| pair.strip_prefix("thread_id=")).and_then(|id| id.parse().ok());
+        // A copied URL has no version. Discord then answers in v6, where `Retry-After` is in milliseconds.
+        let is_version =
+            |rest: &str| rest.is_empty() || rest.strip_prefix("/v").is_some_and(|number| number.parse::<u8>().is_ok());
+        let base = match api.rsplit_once("/api") {
+            Some((server, rest)) if is_version(rest) && !server.ends_with('/') => {
+                format!("{server}/api/v10/webhooks/{path}")
+            }
+            _ => base.to_owned(),
+        };
         Ok(WebhookUrl { base: Secret::new(base), id: id.to_owned(), thread: thread.or(in_query) })
     }
 
@@ -96,6 +105,17 @@ mod tests {
 
     fn read(text: &str) -> Result<WebhookUrl, WebhookUrlError> {
         WebhookUrl::parse(&Secret::new(text), None)
+    }
+
+    #[test]
+    fn discord_is_always_asked_in_version_10() {
+        for version in ["", "/v6", "/v10"] {
+            let address = read(&format!("https://discord.com/api{version}/webhooks/1/a")).expect("reads");
+            assert_eq!(address.lookup().reveal(), "https://discord.com/api/v10/webhooks/1/a");
+        }
+        for other in ["https://api/webhooks/1/a", "https://api.example.org/webhooks/1/a"] {
+            assert_eq!(read(other).expect("reads").lookup().reveal(), other);
+        }
     }
 
     #[test]

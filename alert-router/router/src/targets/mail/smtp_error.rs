@@ -73,7 +73,8 @@ impl SmtpError {
             Some(code) => format!("{code} {text}"),
             None => text,
         };
-        SmtpError { step, cause: cause(step, code, error.is_client()), code, text: one_line(&text) }
+        let cause = if is_over_quota(&text) { Cause::Target } else { cause(step, code, error.is_client()) };
+        SmtpError { step, cause, code, text: one_line(&text) }
     }
 
     /// The timeout passed.
@@ -105,6 +106,11 @@ fn cause(step: Step, code: Option<u16>, ours: bool) -> Cause {
     }
 }
 
+/// Whether the enhanced code of a reply (RFC 3463) says that no mail is accepted for now: a full mailbox or system, or a sending limit.
+fn is_over_quota(reply: &str) -> bool {
+    matches!(reply.split_whitespace().nth(1), Some("5.2.2" | "5.3.1" | "5.4.5"))
+}
+
 fn one_line(text: &str) -> String {
     text.split(|letter: char| letter.is_control() || letter.is_whitespace())
         .filter(|word| !word.is_empty())
@@ -118,6 +124,12 @@ fn one_line(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_daily_limit_is_not_about_one_mail() {
+        assert!(is_over_quota("550 5.4.5 Daily user sending limit exceeded"));
+        assert!(!is_over_quota("552 5.3.4 Message too big") && !is_over_quota("452 4.2.2 Mailbox full"));
+    }
 
     #[test]
     fn only_a_5xx_of_the_mail_itself_is_final() {
