@@ -1,6 +1,7 @@
 //! Changes the state: applies a webhook, the outcome of an attempt, the passing of time, or a new configuration.
 //!
-//! [`apply`] hands each kind of event to its file. The other files help them: `merge` merges an alert of a webhook into its group,
+//! [`apply`] hands each kind of event to its file. The other files help them: `group_update` applies a webhook to its group,
+//! `merge` merges one of its alerts,
 //! `changes` collects what a webhook changed, `inhibit` decides which alerts another one explains, `own_alerts` makes the router's own
 //! alerts, `reminder` decides about reminders, and `table` keeps the index of the groups.
 
@@ -9,6 +10,7 @@ mod changes;
 mod clock;
 pub(crate) mod format_1;
 mod gone;
+mod group_update;
 mod inhibit;
 mod maintenance;
 mod merge;

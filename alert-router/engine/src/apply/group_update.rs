@@ -1,0 +1,214 @@
+//! Updates a group with the alerts of a webhook, and routes them to targets.
+
+use std::collections::BTreeSet;
+
+use super::Context;
+use super::changes::{Change, Changes};
+use super::merge::{self, Effect, Lookup, Merge};
+use super::webhook::ReceivedWebhook;
+use crate::decision::DecisionKind;
+use crate::describe;
+use crate::names::{AlertKey, GroupId};
+use crate::policy::Severity;
+use crate::state::tracked_alert::alert_key;
+use crate::state::{Group, TrackedAlert};
+use crate::time::Timestamp;
+use crate::webhook::{Alert, Status};
+
+/// The update of one group by one webhook.
+pub(super) struct GroupUpdate<'a, 'c> {
+    pub(super) context: &'a mut Context<'c>,
+    pub(super) received: &'a ReceivedWebhook<'a>,
+    pub(super) id: &'a GroupId,
+    /// When the engine was first started.
+    pub(super) first_event_at: Timestamp,
+}
+
+impl GroupUpdate<'_, '_> {
+    pub(super) fn run(mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) {
+        let mut changes = Changes { opened: self.open_if_firing(group, alerts, is_finished), ..Changes::default() };
+        self.merge(group, alerts, &mut changes);
+        // Only now, because `merge` needs the time of the end to recognise late copies.
+        group.closed_at = group.closed_at.filter(|_| !group.open);
+        group.alerts.shrink_to_fit();
+        self.record_changes(group, &changes);
+        self.update_details(group, &changes);
+        retry_at_once_if_critical(group);
+        group.add_targets(alerts.iter().map(|alert| &alert.labels), self.context.policy);
+        if group.delivery_states.is_empty() {
+            let decision = self.context.log.record(DecisionKind::Unrouted, "no route leads to a target").group(self.id);
+            decision.alerts(merge::keys(alerts.iter().copied()));
+        }
+        self.close_if_resolved(group, &changes);
+        self.log_changes(group, changes);
+        group.remind_if_due(self.context, self.id, &self.received.webhook.notification_reason);
+    }
+
+    fn effect(&self, group: &Group, lookup: &Lookup, alert: &Alert) -> Effect {
+        merge::effect(group, lookup, alert, self.first_event_at, self.context.at)
+    }
+
+    /// Opens a closed group if an alert fires that did not fire before, or if the group is stale and an alert still fires. Returns
+    /// whether a new episode begins.
+    fn open_if_firing(&mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) -> bool {
+        if group.open {
+            return false;
+        }
+        let lookup = Lookup::new(group);
+        let new: Vec<&&Alert> = alerts.iter().filter(|alert| self.effect(group, &lookup, alert).begins()).collect();
+        let still_fires = group.stale && alerts.iter().any(|alert| alert.status == Status::Firing);
+        if new.is_empty() && !still_fires {
+            return false;
+        }
+        // Late copies and flapping continue the last episode, so that its message is edited.
+        let history = &lookup.history;
+        let is_held =
+            |alert: &&&Alert| history.held_until(&alert_key(alert), group.closed_at, self.context.at).is_some();
+        let all_held = !group.stale && new.iter().all(is_held);
+        (group.open, group.stale) = (true, false);
+        // An episode also continues if a target was not sent all of it.
+        if group.episode > 0 && (!is_finished || all_held) {
+            group.reopened_revision = group.revision + 1;
+            return false;
+        }
+        self.begin_episode(group, alerts);
+        true
+    }
+
+    fn begin_episode(&self, group: &mut Group, alerts: &[&Alert]) {
+        group.flapping = false;
+        let repeated: BTreeSet<AlertKey> = alerts.iter().map(|alert| alert_key(alert)).collect();
+        group.alerts.retain(|alert| repeated.contains(&alert.key));
+        group.delivery_states.clear();
+        group.fallbacks.clear();
+        group.timeline.clear();
+        group.dropped_timeline_entries = 0;
+        group.peak_severity = Severity::Info;
+        group.reminded_at = None;
+        (group.acknowledged_at, group.suppression) = (None, None);
+        group.subject.clear();
+        group.episode += 1;
+        group.opened_at = self.context.at;
+    }
+
+    /// Updates the group with the alerts of the webhook, and adds what changed to `changes`.
+    fn merge(&self, group: &mut Group, alerts: &[&Alert], changes: &mut Changes) {
+        let mut merge = Merge::new(group, self.context.at);
+        for alert in alerts {
+            let effect = self.effect(group, &merge.lookup, alert);
+            let fired_before = merge.lookup.history.repeats(&alert.fingerprint).count > 0;
+            let key = match effect {
+                // The sender may have changed the start of the alert.
+                Effect::End(index) => group.alerts[index].key.clone(),
+                _ => alert_key(alert),
+            };
+            merge.apply(group, effect, alert);
+            let change = match effect {
+                Effect::Known(index) => {
+                    changes.texts |= alert.status == Status::Firing && group.alerts[index].update(alert);
+                    continue;
+                }
+                Effect::New if alert.status == Status::Firing && !fired_before => Change::Fired,
+                Effect::New if alert.status == Status::Firing => Change::Refired,
+                Effect::Refire(_) | Effect::Supersede(_) => Change::Refired,
+                Effect::End(_) if self.received.is_inferred => Change::Gone,
+                Effect::New | Effect::End(_) | Effect::EndUnseen(_) => Change::Resolved,
+                Effect::Outdated => Change::Outdated,
+                Effect::BeforeStart => Change::BeforeStart,
+            };
+            changes.alerts.entry(change).or_default().push(key);
+        }
+        changes.set_dropped(merge.finish(group, self.context.policy.bounds.alerts));
+    }
+
+    /// Counts the alerts that are missing, and raises the revision if anything changed.
+    fn record_changes(&self, group: &mut Group, changes: &Changes) {
+        let (at, webhook) = (self.context.at, self.received.webhook);
+        let dropped = changes.alerts.get(&Change::Dropped).map_or(0, Vec::len);
+        let missing = (webhook.truncated_alerts, dropped as u64);
+        let counts_changed = (group.truncated_alerts, group.dropped_alerts) != missing;
+        (group.truncated_alerts, group.dropped_alerts) = missing;
+        merge::mark_absent(group, &merge::keys(&webhook.alerts), webhook.truncated_alerts == 0);
+        // Alertmanager sends no alert that is silenced.
+        let is_sent = !self.received.is_inferred && webhook.alerts.iter().any(|alert| alert.status == Status::Firing);
+        let is_sent_again = is_sent && group.suppression.take().is_some();
+        // A group that a dropped alert has opened again counts as changed once, not with every webhook.
+        if changes.alert_state() || changes.opened || is_sent_again || group.reopened_revision > group.revision {
+            group.record_state_change(at);
+            changes.add_to_timeline(group, at, self.context.policy.bounds.timeline);
+        } else if counts_changed || changes.texts {
+            group.record_change(at);
+        }
+    }
+
+    /// Updates what does not depend on single alerts: subject, sender, labels.
+    fn update_details(&self, group: &mut Group, changes: &Changes) {
+        let webhook = self.received.webhook;
+        let severity = group.alerts.iter().map(|alert| alert.severity).max().unwrap_or_default();
+        group.peak_severity = group.peak_severity.max(severity);
+        if group.subject.is_empty() {
+            group.subject = describe::subject(group);
+        }
+        group.last_webhook_at = self.context.at;
+        if changes.alert_state() || changes.texts || group.source.is_empty() {
+            group.delivery = self.received.delivery.clone();
+        }
+        self.received.source.clone_into(&mut group.source);
+        group.receiver.clone_from(&webhook.receiver);
+        group.labels.clone_from(&webhook.group_labels);
+        group.external_url.clone_from(&webhook.external_url);
+    }
+
+    /// Closes the group if all its alerts have ended.
+    fn close_if_resolved(&mut self, group: &mut Group, changes: &Changes) {
+        if !group.open && !group.stale {
+            return;
+        }
+        let firing = group.firing().count();
+        if firing == 0 && group.truncated_alerts == 0 && !changes.dropped_firing {
+            (group.open, group.stale) = (false, false);
+            group.closed_at = Some(self.context.at);
+            // The end counts as a change even if no alert changed, because the last webhook may have been truncated.
+            if !changes.alert_state() {
+                group.record_state_change(self.context.at);
+            }
+            let reason = "every alert of the group has ended";
+            self.context.log.record(DecisionKind::Closed, reason).group(self.id).alerts([]);
+        } else if self.received.webhook.status == Status::Resolved {
+            let but = match group.truncated_alerts {
+                0 => format!("the end of {firing} alerts was never received"),
+                truncated => format!("the webhook leaves {truncated} alerts out"),
+            };
+            let reason = format!("the sender reports the group as resolved, but {but}");
+            self.context.log.record(DecisionKind::KeptOpen, reason).group(self.id).alerts([]);
+        }
+    }
+
+    fn log_changes(&mut self, group: &Group, changes: Changes) {
+        let log = &mut self.context.log;
+        if changes.opened {
+            let reason = format!("episode {} begins: {}", group.episode, group.subject);
+            log.record(DecisionKind::Opened, reason).group(self.id).alerts([]);
+        }
+        if changes.alerts.is_empty() {
+            let reason = if changes.texts { "only annotations or values changed" } else { "nothing changed" };
+            log.record(DecisionKind::Duplicate, reason).group(self.id).alerts([]);
+        }
+        for (change, keys) in changes.alerts {
+            let (kind, reason) = change.decision();
+            log.record(kind, reason).group(self.id).alerts(keys);
+        }
+    }
+}
+
+/// A new critical alert is sent at once, even if an earlier notification about the group waits for a retry.
+fn retry_at_once_if_critical(group: &mut Group) {
+    let is_new_critical =
+        |alert: &TrackedAlert| alert.severity == Severity::Critical && alert.fired_revision == group.revision;
+    if group.firing().any(is_new_critical) {
+        for delivery in group.delivery_states.values_mut() {
+            delivery.failures.count = 0;
+            delivery.failures.not_before = Timestamp::default();
+        }
+    }
+}
