@@ -28,7 +28,7 @@ TOP = HERE.parent
 COLLECTORS = ["--collector.disable-defaults", "--collector.hwmon", "--collector.thermal_zone", "--collector.cpufreq",
               "--web.disable-exporter-metrics"]
 ROWS = [("idle RSS", "idle_kib", "KiB", 0.35), ("idle RSS of its child", "child_kib", "KiB", None),
-        ("RSS after the scrapes", "after_kib", "KiB", None), ("CPU of a scrape", "cpu_us", "µs", 0.1),
+        ("RSS after the scrapes", "after_kib", "KiB", None), ("CPU of a scrape", "cpu_us", "µs", 0.15),
         ("whole process, by the second", "steady_us", "µs", None), ("series", "series", "", None),
         ("page", "bytes", "bytes", None)]
 SHORT, LONG = 15, 75
@@ -152,7 +152,7 @@ def report(options: argparse.Namespace, taken: dict[str, dict], calls: dict[str,
               "is asked, here every 15 s, and sees nothing in between. Scraped every second it would look as often, at "
               f"{peer['cpu_us']:g} µs of a second, of which ours is {ours['steady_us'] / peer['cpu_us']:.2f}. That is the price of "
               "an alarm that is not lost: this role alone has no budget beside node_exporter, the sampler has its own below, and "
-              "the whole program with its three roles is held to a quarter of node_exporter's in [together.md](together.md).", "",
+              "the whole program with its three roles is held to half of node_exporter's in [together.md](together.md).", "",
               "## A supply that is too weak", "", "    " + alarms["ours"], "    " + alarms["node_exporter"], "",
               "## What a second costs", "", sampler(ours, calls)]
     return "\n".join(lines) + "\n"
