@@ -113,7 +113,7 @@ step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
   [[ $1 =~ ${STEPS:-} ]] || why=${why:-' not selected'}
   if [ -n "$why" ]; then
     listed+=("not run  $1:${why%;}")
-    grep -qF "| $1 |" "$results" || record "$1" "| $1 | not run:${why%;} | | | |"
+    grep -qF -e "| $1 | passed" -e "| $1 | FAILED" "$results" || record "$1" "| $1 | not run:${why%;} | | | |"
     return
   fi
   say "== $1"

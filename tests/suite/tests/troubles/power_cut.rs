@@ -7,6 +7,7 @@ use gjallarhorn_rig::chain::{Exporter, Pace, World};
 use gjallarhorn_rig::namespaces::Namespaces;
 use gjallarhorn_rig::place::temporary;
 use gjallarhorn_rig::ups::Ups;
+use gjallarhorn_rig::wait::until;
 use tempfile::TempDir;
 
 use super::*;
@@ -64,6 +65,8 @@ fn a_power_cut_and_a_failing_disk_are_told_once_each() -> Result<()> {
     let (ups, card) = (Ups::start()?, Card::new()?);
     let config = format!("house: {{ups: ['{}'], interval: 10s}}\n", ups.address());
     let exporter = Exporter::configured(&card.machine(), &config)?;
+    // Its server needs a moment until it has data, and the shortened rules would report that.
+    until("the UPS", TIMEOUT, || exporter.page().ok()?.value("house_ups_up", &[]).filter(|up| *up == 1.0))?;
     let world = World::behind(&[(exporter.port, "odin".into())], Pace::Hasty("house.yaml"))?;
     let phone = &world.discord;
 
