@@ -201,11 +201,12 @@ fn a_repository_is_read_with_lists_and_gets_only() {
     for lists in [2, 3] {
         let reading = source.read("2026-12-18T12:00:00Z".parse().unwrap()).unwrap();
         assert_eq!(reading.items.values().map(|item| item.backups.len()).sum::<usize>(), 3);
-        until("the lists", DEFAULT_TIMEOUT, || (server.count("serve s3: Listed") == lists).then_some(())).unwrap();
+        until("the lists", DEFAULT_TIMEOUT, || (server.count("LIST BUCKET") == lists).then_some(())).unwrap();
         let gets = ["keys", "snapshots", "locks"]
             .map(|part| server.count(&format!("GET OBJECT Bucket: backups Object: odin/{part}/")));
         assert_eq!(gets, [2, 3, 1]);
-        // The server has three lines for a list, and at least one for any other request.
-        assert_eq!(server.count("serve s3: "), 3 * lists + gets.iter().sum::<usize>());
+        // The server has two lines for a list, in some versions a third, and at least one for any other request.
+        let others = server.count("serve s3: ") - server.count("serve s3: Listed") - 2 * lists;
+        assert_eq!(others, gets.iter().sum::<usize>());
     }
 }
