@@ -158,8 +158,9 @@ put() { # DIR FILE PATH
 }
 
 # A task that waits for a dead device is no fault; an oops, a failed assertion or a lock-up is.
+# 0010 is the code segment of the kernel. The report of a hung task has only the RIP of its program, in segment 0033.
 faults() {
-  local pattern='BUG:|Oops|general protection|NULL pointer|PANIC|VERIFY|ASSERT|soft lockup|RIP: |segfault' log
+  local pattern='BUG:|Oops|general protection|NULL pointer|PANIC|VERIFY|ASSERT|soft lockup|RIP: 0010|segfault' log
   log=$("$here/rig.sh" exec "$1" -- dmesg)
   ! printf '%s\n' "$log" "$(cat "$1/console")" | grep -E "$pattern" | sort -u
 }
