@@ -195,7 +195,7 @@ pub fn troubles(directory: &Path) -> Result<String, LedgerError> {
     let decisions =
         "SELECT seq, at_ms, what, target, reason FROM (SELECT * FROM decision ORDER BY seq DESC LIMIT 10000)
         WHERE what IN ('DeadLetter', 'TargetStopped', 'Dropped', 'Unrouted', 'Unreadable', 'SenderSilent', 'MessageDeleted',
-        'CardLost') LIMIT 20";
+        'CardLost') OR (what = 'Opened' AND reason LIKE '%its token is refused%') LIMIT 20";
     let mut lines: Vec<Line> = connection.prepare(attempts)?.query_map([], attempt)?.collect::<Result<_, _>>()?;
     let decision = |row: &Row<'_>| {
         let (what, target, reason): (String, String, String) = (row.get(2)?, row.get(3)?, row.get(4)?);

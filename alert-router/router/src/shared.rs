@@ -2,10 +2,13 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use gjallarhorn_engine::{Draft, Engine, Next, Notification, TargetName};
+use gjallarhorn_engine::{Draft, Engine, Next, Notification, SenderStatus, TargetName};
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use crate::clock::Clock;
+use crate::config::is_name;
+use crate::endpoint::arrivals::{Arrivals, Report};
 use crate::metrics::Metrics;
 use crate::targets::preview::messages::Messages;
 
@@ -22,6 +25,8 @@ pub struct Shared {
     pub metrics: Metrics,
     /// The latest messages, for the preview page.
     pub previews: Messages,
+    /// The webhooks that were accepted and refused.
+    pub arrivals: Arrivals,
     /// Whether the journal can be written.
     journal: Mutex<JournalState>,
 }
@@ -41,7 +46,22 @@ impl Shared {
     pub fn new(engine: Engine, clock: Clock, metrics: Metrics) -> Arc<Self> {
         let (changed, _) = watch::channel(0);
         let (engine, previews, journal) = (Mutex::new(engine), Messages::default(), Mutex::default());
-        Arc::new(Shared { engine, changed, clock, metrics, previews, journal })
+        let arrivals = Arrivals::new(Instant::now());
+        Arc::new(Shared { engine, changed, clock, metrics, previews, arrivals, journal })
+    }
+
+    /// What has arrived at the webhook endpoint up to now.
+    #[must_use]
+    pub fn arrived(&self) -> Report {
+        self.arrivals.report(Instant::now())
+    }
+
+    /// The senders, without the sources of the router's own alerts: these prove nothing about the path of an alert.
+    #[must_use]
+    pub fn senders(&self) -> Vec<(String, SenderStatus)> {
+        let engine = self.engine();
+        let senders = engine.senders().filter(|(name, _)| is_name(name) && *name != "gjallarhorn-router");
+        senders.map(|(name, status)| (name.to_owned(), status)).collect()
     }
 
     /// The engine. It is used even if another thread panicked while holding it, because events are applied as a whole and

@@ -12,6 +12,9 @@ use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
+#[path = "serve/refused.rs"]
+mod refused;
+
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30);
 /// Between two looks.
 const PAUSE: Duration = Duration::from_millis(50);
@@ -71,16 +74,43 @@ impl Router {
     }
 
     fn ask(&self, method: &str, path: &str, body: &str) -> (u16, String) {
+        let (status, _, body) = self.ask_with(method, path, "", body);
+        (status, body)
+    }
+
+    /// Sends further lines of headers. Returns the status, the head and the body.
+    fn ask_with(&self, method: &str, path: &str, headers: &str, body: &str) -> (u16, String, String) {
         let (_, address) = self.running.as_ref().expect("runs");
         let mut stream = TcpStream::connect(address).expect("connects");
         let length = body.len();
-        let head =
-            format!("{method} {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: {length}\r\n\r\n");
+        let head = format!(
+            "{method} {path} HTTP/1.1\r\nHost: x\r\nConnection: close\r\n{headers}Content-Length: {length}\r\n\r\n"
+        );
         stream.write_all((head + body).as_bytes()).expect("asks");
         let mut answer = String::new();
         stream.read_to_string(&mut answer).expect("hears");
         let status = answer.split(' ').nth(1).and_then(|status| status.parse().ok()).expect("a status");
-        (status, answer.split_once("\r\n\r\n").map_or("", |(_, body)| body).to_owned())
+        let (head, body) = answer.split_once("\r\n\r\n").expect("a head");
+        (status, head.to_owned(), body.to_owned())
+    }
+
+    /// A running router with the token of [`TOKEN`].
+    fn with_token(further: &str) -> Self {
+        let mut router = Router::prepare("");
+        let token = router.folder.path().join("token");
+        std::fs::write(&token, "planted-token").expect("writes");
+        router.configure(&format!("{AT_ONCE}endpoint: {{bearer_token_files: [{}]}}\n{further}", token.display()));
+        router.start();
+        router
+    }
+
+    /// Runs a command beside the router; the exit code and what was printed.
+    fn command(&self, arguments: &[&str]) -> (Option<i32>, String) {
+        let (_, address) = self.running.as_ref().expect("runs");
+        let mut command = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-router"));
+        command.args(arguments).args(["--web.listen-address", address, "--config"]);
+        let output = command.arg(self.folder.path().join("router.yaml")).output().expect("runs");
+        (output.status.code(), String::from_utf8([output.stdout, output.stderr].concat()).expect("is text"))
     }
 
     fn until(&self, path: &str, words: &str) {
@@ -106,6 +136,7 @@ fn webhook(name: &str) -> String {
     )
 }
 
+const TOKEN: &str = "Authorization: Bearer planted-token\r\n";
 const AT_ONCE: &str = "timing: {settle: 0s, quiet_hours: off}\n";
 
 #[test]
@@ -143,28 +174,16 @@ fn a_reload_takes_over_routes_and_refuses_what_needs_a_restart() {
     assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200, "it runs on");
 }
 
-/// `maintenance` with the token of the configuration; the exit code and what was printed.
-fn maintenance(router: &Router, host: &str, time: &str) -> (Option<i32>, String) {
-    let (_, address) = router.running.as_ref().expect("runs");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_gjallarhorn-router"));
-    command.args(["maintenance", host, time, "--web.listen-address", address, "--config"]);
-    let output = command.arg(router.folder.path().join("router.yaml")).output().expect("runs");
-    (output.status.code(), String::from_utf8([output.stdout, output.stderr].concat()).expect("is text"))
-}
-
 #[test]
 fn maintenance_begins_and_ends_with_the_token_of_the_configuration() {
-    let mut router = Router::prepare(AT_ONCE);
-    let token = router.folder.path().join("token");
-    std::fs::write(&token, "secret").expect("writes");
-    router.configure(&format!("{AT_ONCE}endpoint: {{bearer_token_files: [{}]}}\n", token.display()));
-    router.start();
+    let router = Router::with_token("");
+    let maintenance = |host, time| router.command(&["maintenance", host, time]);
     let begun = "No messages about odin for 30m. If something is wrong then, you get one message.\n";
-    assert_eq!(maintenance(&router, "odin", "30m"), (Some(0), begun.to_owned()));
+    assert_eq!(maintenance("odin", "30m"), (Some(0), begun.to_owned()));
     router.until("/v1/ledger?since=0", "odin is under maintenance until ");
-    assert_eq!(maintenance(&router, "odin", "0s"), (Some(0), "The maintenance of odin has ended.\n".to_owned()));
+    assert_eq!(maintenance("odin", "0s"), (Some(0), "The maintenance of odin has ended.\n".to_owned()));
     for (host, time) in [("odin", "soon"), ("odin", "8d"), ("", "30m"), ("o%20din", "30m")] {
-        let (code, text) = maintenance(&router, host, time);
+        let (code, text) = maintenance(host, time);
         assert!(code == Some(1) && text.contains("such as ?host=odin&time=30m"), "{host} {time}: {text}");
     }
     assert_eq!(router.ask("POST", "/v1/maintenance?host=odin&time=30m", "").0, 401);

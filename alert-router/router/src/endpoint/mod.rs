@@ -4,14 +4,16 @@
 //! interval for ever, so a body that cannot be parsed is stored, reported to a person and answered 200. A 503 is repeated
 //! within seconds.
 
+pub mod arrivals;
 pub mod auth;
 pub mod maintenance;
+pub mod refusals;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
-use gjallarhorn_engine::{DeliveryId, Event, Limits, Timestamp, parse};
+use gjallarhorn_engine::{DeliveryId, Event, Limits, Timestamp, Webhook, parse};
 use gjallarhorn_service::http::{Answer, Bytes, Head, HeaderValue, Request, Route, header};
 use serde_json::json;
 use tokio::time::Instant;
@@ -23,6 +25,8 @@ use auth::Authentication;
 
 /// The path; a sender's name may follow.
 pub const PATH: &str = "/v1/alertmanager";
+/// The path of the [`arrivals::Report`].
+pub const SENDERS_PATH: &str = "/v1/senders";
 /// How long reading the body may take.
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -51,14 +55,29 @@ impl WebhookEndpoint {
             .body_limit(bytes)
             .oversized(move |request| large.clone().too_large(&request))
             .body_deadline(BODY_TIMEOUT)
+            .guard(move |head| guard.authenticate(head).inspect_err(|_| guard.refuse(head)))
+    }
+
+    /// The route that says what has arrived. The credentials are those of webhooks.
+    #[must_use]
+    pub fn senders_route(self: &Arc<Self>) -> Route {
+        let (guard, shared) = (self.clone(), self.shared.clone());
+        Route::get(SENDERS_PATH, move |_| std::future::ready(Answer::json(200, json!(shared.arrived()).to_string())))
             .guard(move |head| guard.authenticate(head))
+    }
+
+    fn refuse(&self, head: &Head) {
+        self.shared.metrics.answered("unknown", "unauthorized", Duration::ZERO);
+        if let Some(sender) = sender_of(head.path()) {
+            let is_known = refusals::is_known(&self.shared, &sender);
+            self.shared.arrivals.refused(&sender, is_known, head.peer.ip().to_canonical(), Instant::now());
+        }
     }
 
     fn authenticate(&self, head: &Head) -> Result<(), Answer> {
         if self.authentication.allows(head.header("authorization")) {
             return Ok(());
         }
-        self.shared.metrics.answered("unknown", "unauthorized", Duration::ZERO);
         Err(unauthorized(self.authentication.wants_basic()))
     }
 
@@ -68,12 +87,18 @@ impl WebhookEndpoint {
             self.shared.metrics.answered("unknown", "unknown_sender", began.elapsed());
             return unknown_sender();
         };
-        let (result, delivery) = self.accept(&sender, request.body).await;
+        let delivery = self.ids.next(self.shared.clock.now());
+        let event = event(&sender, &delivery, &request.body, &self.limits);
+        match &event {
+            Event::Received { webhook, .. } => self.shared.arrivals.accepted(&sender, webhook, began),
+            _ => self.shared.arrivals.accepted(&sender, &Webhook::default(), began),
+        }
+        let result = self.store(event, request.body).await;
         self.shared.metrics.answered(self.label(&sender), result.label(), began.elapsed());
         response(result, &delivery.0)
     }
 
-    /// Stores a webhook and gives it an id.
+    /// Stores a webhook that the router has made itself, and gives it an id.
     pub async fn accept(&self, sender: &str, body: Bytes) -> (WebhookResult, DeliveryId) {
         let delivery = self.ids.next(self.shared.clock.now());
         let event = event(sender, &delivery, &body, &self.limits);

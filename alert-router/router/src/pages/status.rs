@@ -1,12 +1,16 @@
 //! The page `/`: the alerts that fire, and whether notifications are delivered.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use std::time::Duration;
 
 use gjallarhorn_engine::{FiringGroup, Severity, TargetName, TargetStatus, Timestamp};
 use gjallarhorn_service::http::Head;
 
 use super::wall::view::facts_about;
 use super::{AGAIN, ago, escape, frame};
+use crate::endpoint::arrivals::Refused;
+use crate::endpoint::refusals;
 use crate::ledger::formatted;
 use crate::serve::metrics_page;
 use crate::shared::Shared;
@@ -75,17 +79,35 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
             ));
         }
     }
-    let now = shared.clock.now();
-    for (name, status) in shared.engine().senders().filter(|(_, status)| status.silent) {
+    problems.extend(sender_problems(shared));
+    problems
+}
+
+fn sender_problems(shared: &Shared) -> Vec<String> {
+    let (now, report, senders) = (shared.clock.now(), shared.arrived(), shared.senders());
+    let refused = |(name, refused): (&str, Refused)| {
+        format!(
+            "The token of {name} ({}) is refused, so its alerts do not arrive. Give it the router's token.",
+            refused.peer
+        )
+    };
+    let mut problems: Vec<String> = refusals::shown(&report).into_iter().map(refused).collect();
+    for (name, status) in senders.iter().filter(|(_, status)| status.silent) {
         problems.push(format!(
             "No webhook from {name} for {}. Alerts may be missing.",
             ago(now.since(status.last_webhook_at))
         ));
     }
-    if shared.engine().senders().next().is_none() {
+    if problems.is_empty() && senders.iter().all(|(name, _)| !has_sent(shared, name)) {
         problems.push("No webhook has arrived from Alertmanager yet.".into());
     }
     problems
+}
+
+/// Whether a sender has ever sent a webhook. The engine also lists one that is only expected.
+fn has_sent(shared: &Shared, name: &str) -> bool {
+    let engine = shared.engine();
+    !engine.receivers(name).is_empty() || !engine.policy().silent_after.contains_key(name)
 }
 
 /// The hosts that a person works on, and the button to begin or end it.
@@ -127,18 +149,29 @@ fn target(name: &TargetName, status: &TargetStatus, now: Timestamp) -> String {
 }
 
 fn senders(shared: &Shared) -> String {
-    let now = shared.clock.now();
-    let engine = shared.engine();
-    let rows: String = engine
-        .senders()
-        .map(|(name, status)| {
-            let class = if status.silent { "bad" } else { "good" };
-            let (name, age) = (escape(name), ago(now.since(status.last_webhook_at)));
-            format!(
-                "<tr><th scope=\"row\">{name}</th><td data-name=\"Last webhook\" class=\"{class}\">{age} ago</td></tr>"
-            )
-        })
-        .collect();
+    let (now, report) = (shared.clock.now(), shared.arrived());
+    let mut states = BTreeMap::new();
+    for (name, status) in shared.senders() {
+        let last = format!("{} ago", ago(now.since(status.last_webhook_at)));
+        let state = match (has_sent(shared, &name), status.silent) {
+            (false, _) => ("bad", "never".to_owned()),
+            (true, true) => ("bad", last),
+            (true, false) => ("good", last),
+        };
+        states.insert(name, state);
+    }
+    for (name, refused) in refusals::shown(&report) {
+        let words =
+            format!("refused {} ago, {} in a row", ago(Duration::from_secs(refused.age_seconds)), refused.count);
+        states.insert(name.to_owned(), ("bad", words));
+    }
+    let row = |(name, (class, words)): (&String, &(&str, String))| {
+        format!(
+            "<tr><th scope=\"row\">{}</th><td data-name=\"Last webhook\" class=\"{class}\">{words}</td></tr>",
+            escape(name)
+        )
+    };
+    let rows: String = states.iter().map(row).collect();
     if rows.is_empty() {
         return "<h2>Senders</h2><p class=\"empty\">No webhook has arrived yet. Point Alertmanager's webhook at \
                 <code>/v1/alertmanager</code>.</p>"

@@ -51,10 +51,10 @@ fn target(shared: &Shared, page: &mut SnapshotBuilder, name: &TargetName, status
 
 fn senders(shared: &Shared, page: &mut SnapshotBuilder) {
     let now = shared.clock.now();
-    for (source, status) in shared.engine().senders() {
+    for (source, status) in shared.senders() {
         let age = now.since(status.last_webhook_at).as_secs_f64();
-        page.push(&families::LAST_WEBHOOK_AGE, [source], age);
-        page.push(&families::SENDER_AGE, [source], age);
+        page.push(&families::LAST_WEBHOOK_AGE, [&source], age);
+        page.push(&families::SENDER_AGE, [&source], age);
     }
 }
 

@@ -83,6 +83,7 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     reload::watch_secrets(secrets.clone(), shared.clone(), events.clone(), &mut others);
 
     let endpoint = endpoint(&config, &shared, &events, &secrets);
+    endpoint::refusals::start(endpoint.clone(), &mut others);
     let alertmanagers = Alertmanagers::new(&config.alertmanagers)?;
     if let Some(alertmanagers) = alertmanagers.clone() {
         compare::start(alertmanagers, endpoint.clone(), &mut others);
@@ -144,6 +145,7 @@ pub fn site(shared: &Arc<Shared>, secrets: &Arc<Secrets>, state_dir: PathBuf, en
         .metrics(page(move || metrics_page::page(&metrics, &health)))
         .ready(Arc::new(move || ready.journal().failing.map_or(Ok(()), |reason| Err(format!("journal: {reason}")))))
         .route(endpoint::maintenance::route(&endpoint))
+        .route(endpoint.senders_route())
         .route(endpoint.route())
         .route(shown("/", shared, secrets, pages::status::page))
         .route(shown("/preview", shared, secrets, preview::page::page))

@@ -2,11 +2,15 @@
 
 use std::path::Path;
 
-use anyhow::Result;
-use gjallarhorn_client::{Client, Settings};
+use anyhow::{Context as _, Result, bail};
+use gjallarhorn_client::{Client, Method, Request, Settings};
 use gjallarhorn_service::http::WebConfig;
 
 use crate::config::Config;
+use crate::endpoint::SENDERS_PATH;
+use crate::endpoint::arrivals::Report;
+use crate::endpoint::auth::Authentication;
+use crate::secrets::Credentials;
 
 /// The URL of the router on this machine, and a client for it. With TLS, the client accepts only the certificate that the router uses.
 ///
@@ -18,6 +22,38 @@ pub fn connect(web_config: Option<&Path>, config: &Config) -> Result<(Client, St
     let settings =
         Settings { plain_loopback: true, plain_anywhere: true, only_certificate: certificate, ..Settings::default() };
     Ok((Client::new(settings)?, format!("{scheme}://{}", address(config))))
+}
+
+/// Sends a request to the running router, with the token of the configuration, and returns the answer.
+///
+/// # Errors
+/// The token cannot be read, the router does not answer, or it refuses the request.
+pub async fn ask(web_config: Option<&Path>, config: &Config, method: Method, path: &str) -> Result<String> {
+    let endpoint = &config.endpoint;
+    let password = endpoint.basic_auth.iter().map(|basic| &basic.password_file);
+    let credentials = Credentials::read(&endpoint.bearer_token_files.iter().chain(password).collect::<Vec<_>>(), &[])?;
+    let (client, url) = connect(web_config, config)?;
+    let mut request = Request::new(method, &format!("{url}{path}")).context("this cannot be sent to the router")?;
+    if let Some(authorization) = Authentication::new(endpoint, credentials.secrets).header() {
+        request = request.header("authorization", &authorization)?;
+    }
+    let response = client.send(request).await.context("the router does not answer; is it running?")?;
+    let answer = String::from_utf8_lossy(&response.body).into_owned();
+    match response.status {
+        200 => Ok(answer),
+        401 => bail!("the running router refuses the token of this configuration; restart it"),
+        404 => bail!("the running router is older than this program; restart it"),
+        _ => bail!("{}", answer.trim_end()),
+    }
+}
+
+/// Asks the running router which webhooks have arrived.
+///
+/// # Errors
+/// As [`ask`].
+pub async fn senders(web_config: Option<&Path>, config: &Config) -> Result<Report> {
+    let answer = ask(web_config, config, Method::GET, SENDERS_PATH).await?;
+    serde_json::from_str(&answer).context("another program answers at the router's address")
 }
 
 /// The address and port at which the router can be reached on this machine.
