@@ -20,7 +20,7 @@ pub(super) fn routes(site: Site, scrape_budget: Duration) -> Vec<Route> {
     routes.push(for_probes(Route::get("/-/healthy", |_| ready(Answer::text(200, "healthy\n")))));
     routes.push(readiness(site.readiness));
     routes.extend(site.scrape.map(|scrape| metrics(scrape, scrape_budget)));
-    routes.extend(site.reload.map(reload));
+    routes.extend(site.reload.map(|work| Route { guard: site.reload_guard, ..reload(work) }));
     routes
 }
 

@@ -8,12 +8,12 @@ use hyper::body::{Body as _, Bytes, Incoming};
 use hyper::header::{self, HeaderValue};
 use hyper::{Method, Response};
 
-use super::builtin;
 use super::connections::Connections;
 use super::request::{Answer, Head, Request};
-use super::site::{Route, Site};
+use super::site::{Prefix, Route, Site};
 use super::timeouts::Limits;
 use super::web_config::Protection;
+use super::{builtin, prefix};
 
 /// When a request is refused, this much of its body is still read and discarded. Otherwise the client might get a connection
 /// reset instead of the response.
@@ -28,6 +28,7 @@ const DRAIN_MOST: Duration = Duration::from_secs(4);
 pub(super) struct Dispatcher {
     routes: Vec<Route>,
     fallback: Option<Route>,
+    prefix: Option<Prefix>,
     pub(super) limits: Limits,
     pub(super) connections: Connections,
     pub(super) protection: Option<Protection>,
@@ -48,8 +49,8 @@ impl From<Answer> for Outcome {
 impl Dispatcher {
     pub(super) fn new(site: Site, limits: Limits, protection: Option<Protection>) -> Dispatcher {
         let connections = Connections::new(limits.connections);
-        let fallback = site.fallback.clone();
-        Dispatcher { routes: builtin::routes(site, limits.scrape), fallback, limits, connections, protection }
+        let (fallback, prefix) = (site.fallback.clone(), site.prefix.clone());
+        Dispatcher { routes: builtin::routes(site, limits.scrape), fallback, prefix, limits, connections, protection }
     }
 
     /// Waits until all connections have ended, at most [`Limits::drain`] and at most 4 s, because the program must end within 5
@@ -60,14 +61,17 @@ impl Dispatcher {
 
     pub(super) async fn answer(&self, peer: SocketAddr, request: hyper::Request<Incoming>) -> Response<Full<Bytes>> {
         let (parts, body) = request.into_parts();
-        let head = Head { method: parts.method, uri: parts.uri, headers: parts.headers, peer };
+        let prefix = self.prefix.as_ref().map(|prefix| prefix()).unwrap_or_default();
+        let is_known = || self.routes.iter().any(|route| route.is_at(parts.uri.path()));
+        let stripped = if prefix.is_empty() || is_known() { None } else { prefix::strip(&prefix, &parts.uri) };
+        let head = Head { method: parts.method, uri: stripped.unwrap_or(parts.uri), headers: parts.headers, peer };
         let outcome = match self.admitted(&head).await {
             Ok(route) => self.handle(route, head, body).await,
             Err(answer) => refuse(answer, body),
         };
         // When many connections are open, they are not kept after the response, so that waiting clients can connect.
         let close = outcome.close || self.connections.is_crowded();
-        let mut response = into_response(outcome.answer, close);
+        let mut response = into_response(prefix::add(&prefix, outcome.answer), close);
         if let Some(protection) = &self.protection {
             protection.add_headers(response.headers_mut());
         }

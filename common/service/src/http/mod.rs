@@ -9,6 +9,7 @@ mod connections;
 mod dispatcher;
 mod gzip;
 mod listen;
+mod prefix;
 mod request;
 mod server;
 mod site;

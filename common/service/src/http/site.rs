@@ -22,7 +22,8 @@ pub type Readiness = Arc<dyn Fn() -> Result<(), String> + Send + Sync>;
 pub type Reload = Arc<dyn Fn() -> Pin<Box<dyn Future<Output = Result<String, String>> + Send>> + Send + Sync>;
 
 type Handler = Arc<dyn Fn(Request) -> Reply + Send + Sync>;
-type Guard = Arc<dyn Fn(&Head) -> Result<(), Answer> + Send + Sync>;
+pub(super) type Guard = Arc<dyn Fn(&Head) -> Result<(), Answer> + Send + Sync>;
+pub(super) type Prefix = Arc<dyn Fn() -> String + Send + Sync>;
 type Oversized = Arc<dyn Fn(Request) + Send + Sync>;
 
 /// A [`Scrape`] for a page that is made without waiting for sources.
@@ -51,6 +52,8 @@ pub struct Site {
     pub(crate) scrape: Option<Scrape>,
     pub(crate) readiness: Option<Readiness>,
     pub(crate) reload: Option<Reload>,
+    pub(super) reload_guard: Option<Guard>,
+    pub(super) prefix: Option<Prefix>,
     pub(crate) routes: Vec<Route>,
     pub(crate) fallback: Option<Route>,
     pub(crate) links: Vec<(String, String)>,
@@ -65,6 +68,8 @@ impl Site {
             scrape: None,
             readiness: None,
             reload: None,
+            reload_guard: None,
+            prefix: None,
             routes: Vec::new(),
             fallback: None,
             links: Vec::new(),
@@ -89,6 +94,21 @@ impl Site {
     #[must_use]
     pub fn reload(mut self, reload: Reload) -> Site {
         self.reload = Some(reload);
+        self
+    }
+
+    /// Gives POST `/-/reload` credentials of its own; see [`Route::guard`].
+    #[must_use]
+    pub fn reload_guard(mut self, guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static) -> Site {
+        self.reload_guard = Some(Arc::new(guard));
+        self
+    }
+
+    /// Sets the path below which a reverse proxy shows the site, such as `/alerts`, or empty. Requests are accepted with and without it.
+    /// It is put before the paths in redirects and in the links and forms of pages.
+    #[must_use]
+    pub fn prefix(mut self, prefix: impl Fn() -> String + Send + Sync + 'static) -> Site {
+        self.prefix = Some(Arc::new(prefix));
         self
     }
 

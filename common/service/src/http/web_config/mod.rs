@@ -73,6 +73,12 @@ impl WebConfig {
         Some(self.files.certificate()).filter(|pem| !pem.is_empty())
     }
 
+    /// Whether requests need a user.
+    #[must_use]
+    pub fn has_users(&self) -> bool {
+        !self.access.borrow().users.is_empty()
+    }
+
     /// Reads the file and those that it names. Blocks.
     ///
     /// # Errors

@@ -42,9 +42,13 @@ impl Users {
         Ok(Users { hashes: Arc::new(hashes), valid: Mutex::default(), checking: Semaphore::new(1) })
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        self.hashes.is_empty()
+    }
+
     /// Whether a request with this `Authorization` header is accepted. Without users all are.
     pub(super) async fn allow(&self, authorization: Option<&str>) -> bool {
-        if self.hashes.is_empty() {
+        if self.is_empty() {
             return true;
         }
         let Some(header) = authorization else { return false };
