@@ -8,6 +8,9 @@ listen: ["127.0.0.1:19193"]
 # button Runbook.
 external_url: http://pi.lan:19193
 
+# Only a browser that has logged in (`gjallarhorn-router login`) can start a maintenance or close an alert, and a reload needs the token.
+login: true
+
 # Prometheus: the page /wall then shows pools, hosts and backups, too.
 prometheus: http://127.0.0.1:9090
 

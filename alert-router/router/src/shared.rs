@@ -29,6 +29,19 @@ pub struct Shared {
     pub arrivals: Arrivals,
     /// Whether the journal can be written.
     journal: Mutex<JournalState>,
+    /// What the pages show of the configuration.
+    site: Mutex<SiteSettings>,
+}
+
+/// What the pages show of the configuration. A reload can change it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SiteSettings {
+    /// The path of `external_url`, without a slash at its end.
+    pub prefix: String,
+    /// What everybody who reaches the router can do to its alerts.
+    pub warnings: Vec<String>,
+    /// Whether the pages had users when the router started.
+    pub has_users: bool,
 }
 
 /// Whether the journal can be written.
@@ -47,7 +60,18 @@ impl Shared {
         let (changed, _) = watch::channel(0);
         let (engine, previews, journal) = (Mutex::new(engine), Messages::default(), Mutex::default());
         let arrivals = Arrivals::new(Instant::now());
-        Arc::new(Shared { engine, changed, clock, metrics, previews, arrivals, journal })
+        Arc::new(Shared { engine, changed, clock, metrics, previews, arrivals, journal, site: Mutex::default() })
+    }
+
+    /// What the pages show of the configuration.
+    pub fn site(&self) -> MutexGuard<'_, SiteSettings> {
+        self.site.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// The path before those of the pages: `/alerts`, or empty.
+    #[must_use]
+    pub fn prefix(&self) -> String {
+        self.site().prefix.clone()
     }
 
     /// What has arrived at the webhook endpoint up to now.

@@ -12,6 +12,8 @@ use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
+#[path = "serve/guards.rs"]
+mod guards;
 #[path = "serve/refused.rs"]
 mod refused;
 
@@ -178,7 +180,8 @@ fn a_reload_takes_over_routes_and_refuses_what_needs_a_restart() {
 fn maintenance_begins_and_ends_with_the_token_of_the_configuration() {
     let router = Router::with_token("");
     let maintenance = |host, time| router.command(&["maintenance", host, time]);
-    let begun = "No messages about odin for 30m. If something is wrong then, you get one message.\n";
+    let begun = "No messages about odin for 30m. If something is wrong then, you get one message.\n\
+                 Warning: The name odin was not checked: the router has no list of hosts from Prometheus.\n";
     assert_eq!(maintenance("odin", "30m"), (Some(0), begun.to_owned()));
     router.until("/v1/ledger?since=0", "odin is under maintenance until ");
     assert_eq!(maintenance("odin", "0s"), (Some(0), "The maintenance of odin has ended.\n".to_owned()));

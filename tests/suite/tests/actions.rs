@@ -92,21 +92,22 @@ fn a_person_holds_the_messages_about_a_host_with_a_button() -> Result<()> {
 
     let page = http::get(&half_an_hour)?;
     ensure!(page.status == 200 && page.text().contains("No messages about odin for 30 min?"), "{}", page.text());
-    for (url, header) in [
-        (half_an_hour.replace("/odin/", "/pi-2/"), ("Accept", "*/*")),
-        (half_an_hour.replace("/maintenance/odin/", "/act/maintenance/odin/"), ("Accept", "*/*")),
-        (half_an_hour.clone(), ("Sec-Fetch-Site", "cross-site")),
-    ] {
-        ensure!(http::post(&url, &[header], b"")?.status == 403, "{url} {header:?}");
+    let form =
+        page.text().split("name=\"form\" value=\"").nth(1).and_then(|rest| rest.split('"').next()).map(str::to_owned);
+    let form = format!("form={}", form.context("no form")?);
+    for (header, body) in
+        [(("Accept", "*/*"), ""), (("Accept", "*/*"), "form=1.00"), (("Sec-Fetch-Site", "cross-site"), &form)]
+    {
+        ensure!(http::post(&half_an_hour, &[header], body.as_bytes())?.status == 403, "{header:?} {body}");
     }
     ensure!(!is_held()?, "nothing was pressed");
 
-    ensure!(http::post(&half_an_hour, &[], b"")?.status == 303 && is_held()?);
+    ensure!(http::post(&half_an_hour, &[], form.as_bytes())?.status == 303 && is_held()?);
     ensure!(http::get(&router.url("/wall"))?.text().contains("No messages about odin until "));
     ensure!(router.post(webhook().to_string().as_bytes())?.status == 200);
     ensure!(http::get(&router.url("/wall"))?.text().contains(", maintenance until "));
     ensure!(discord.messages().is_empty(), "{:#?}", discord.messages());
-    ensure!(http::post(&link("End now")?, &[], b"")?.status == 303 && !is_held()?);
+    ensure!(http::post(&link("End now")?, &[], form.as_bytes())?.status == 303 && !is_held()?);
     discord.wait_for_message("the alert", DEFAULT_TIMEOUT, |message| message.content().contains("odin"))?;
     Ok(())
 }

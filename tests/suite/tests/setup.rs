@@ -103,7 +103,15 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     terminal.answer("Did your phone ring? [Y/n]: ", "n")?;
     let (status, screen) = terminal.end()?;
     assert!(status.success(), "{screen}");
-    for part in ["535", "login accepted", "All Messages", "group_interval: 1m", "/v1/alertmanager", "/dev/stdin"] {
+    for part in [
+        "535",
+        "login accepted",
+        "All Messages",
+        "group_interval: 1m",
+        "/v1/alertmanager",
+        "/dev/stdin",
+        "router login",
+    ] {
         assert!(screen.contains(part), "{part} in\n{screen}");
     }
     for secret in [&discord.token(), "planted-", etc.read("token")?.trim()] {
@@ -117,7 +125,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
         let metadata = std::fs::metadata(etc.path(&name))?;
         assert_eq!((metadata.uid(), metadata.permissions().mode() & 0o777), (0, 0o640), "{name}");
     }
-    let written = "listen: [\":19193\"]\nexternal_url: \"http://pi.lan:19193\"\n";
+    let written = "listen: [\":19193\"]\nexternal_url: \"http://pi.lan:19193\"\nlogin: true\n";
     assert!(etc.read("router.yaml")?.contains(written), "{}", etc.read("router.yaml")?);
     Ok(())
 }

@@ -14,9 +14,10 @@ use crate::targets::mail::{Mail, Tls};
 use crate::targets::ntfy::Ntfy;
 
 /// The sections that can be changed, in the order in which they are appended.
-const SECTIONS: [&str; 10] = [
+const SECTIONS: [&str; 11] = [
     "listen",
     "external_url",
+    "login",
     "prometheus",
     "alertmanagers",
     "state_dir",
@@ -118,6 +119,7 @@ fn copy(from: &Config, to: &mut Config, name: &str) {
     match name {
         "listen" => to.listen.clone_from(&from.listen),
         "external_url" => to.external_url.clone_from(&from.external_url),
+        "login" => to.login = from.login,
         "prometheus" => to.prometheus.clone_from(&from.prometheus),
         "alertmanagers" => to.alertmanagers.clone_from(&from.alertmanagers),
         "state_dir" => to.state_dir.clone_from(&from.state_dir),
@@ -135,6 +137,7 @@ fn section(config: &Config, name: &str) -> String {
     match name {
         "listen" if config.listen != defaults.listen => format!("listen: [{}]\n", list(&config.listen)),
         "external_url" => url(name, config.external_url.as_ref()),
+        "login" => config.login.map(|login| format!("login: {login}\n")).unwrap_or_default(),
         "prometheus" => url(name, config.prometheus.as_ref()),
         "alertmanagers" if !config.alertmanagers.is_empty() => {
             format!("alertmanagers: [{}]\n", list(&config.alertmanagers))
@@ -223,7 +226,7 @@ mod tests {
 
     #[test]
     fn every_section_is_read_back_as_it_was_written() {
-        let text = "listen: [\":19193\"]\nexternal_url: http://pi:19193\nprometheus: http://odin:9090\n\
+        let text = "listen: [\":19193\"]\nexternal_url: http://pi:19193\nlogin: true\nprometheus: http://odin:9090\n\
                     alertmanagers: ['http://odin:9093']\nstate_dir: /srv/x\nendpoint:\n  bearer_token_files: [/t]\n\
                     discord:\n  phone:\n    webhook_url_file: /d\n    allow_http_loopback: true\n\
                     mail:\n  server:\n    host: localhost\n    port: 2525\n    tls: none\n    username: \"a: b\"\n    password_file: /p\n  \

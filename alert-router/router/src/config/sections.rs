@@ -30,6 +30,9 @@ pub struct Config {
     pub listen: Vec<String>,
     /// The URL at which phones reach the router, for links in messages.
     pub external_url: Option<String>,
+    /// Whether muting alerts from a page needs a login, and a reload the token. Without this key they do not, and the router warns if
+    /// other machines can reach it.
+    pub login: Option<bool>,
     /// The URL of Prometheus, for the numbers on the page `/wall`.
     pub prometheus: Option<String>,
     /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they did not report.
@@ -69,6 +72,7 @@ impl Default for Config {
         Config {
             listen: vec!["127.0.0.1:19193".into()],
             external_url: None,
+            login: None,
             prometheus: None,
             alertmanagers: Vec::new(),
             state_dir: "/var/lib/gjallarhorn-router".into(),
@@ -121,6 +125,7 @@ impl Config {
     pub fn needs_restart(&self, other: &Config) -> Option<&'static str> {
         let changed = [
             ("listen", self.listen != other.listen),
+            ("login", self.login != other.login),
             ("prometheus", self.prometheus != other.prometheus),
             ("alertmanagers", self.alertmanagers != other.alertmanagers),
             ("state_dir", self.state_dir != other.state_dir),

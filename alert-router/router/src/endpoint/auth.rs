@@ -12,7 +12,7 @@ use crate::config::Endpoint;
 use crate::secrets::Secrets;
 
 /// The accepted credentials. Their values are looked up at each use, so that a rotated one is noticed.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Authentication {
     bearer: Vec<SecretFile>,
     basic: Option<(String, SecretFile)>,

@@ -12,6 +12,7 @@ use serde::de::value::{Error, StrDeserializer};
 
 use super::WebhookEndpoint;
 use crate::event_loop::Stored;
+use crate::pages::Controls;
 
 /// The path.
 pub const PATH: &str = "/v1/maintenance";
@@ -21,17 +22,26 @@ const MAX_NAME: usize = 253;
 const USAGE: &str =
     "write the host and the time, such as ?host=odin&time=30m. `time=0s` ends a maintenance, `7d` is the longest\n";
 
-/// The HTTP route. The credentials are those of webhooks.
+/// The HTTP route.
 #[must_use]
-pub fn route(endpoint: &Arc<WebhookEndpoint>) -> Route {
-    let (guard, endpoint) = (endpoint.clone(), endpoint.clone());
-    Route::post(PATH, move |request| answer(endpoint.clone(), request.head)).guard(move |head| guard.authenticate(head))
+pub fn guarded(controls: &Arc<Controls>) -> Route {
+    let (access, controls) = (controls.access.clone(), controls.clone());
+    Route::post(PATH, move |request| answer(controls.clone(), request.head)).guard(move |head| access.command(head))
 }
 
-async fn answer(endpoint: Arc<WebhookEndpoint>, head: Head) -> Answer {
+/// Deprecated: use [`guarded`]. The route with the credentials of webhooks.
+#[must_use]
+pub fn route(endpoint: &Arc<WebhookEndpoint>) -> Route {
+    guarded(&Arc::new(Controls::plain(&endpoint.shared, &endpoint.events, endpoint.authentication.clone(), None)))
+}
+
+async fn answer(controls: Arc<Controls>, head: Head) -> Answer {
     let Some((host, time)) = parse(&head) else { return Answer::text(400, USAGE) };
-    let until = endpoint.shared.clock.now().after(time);
-    let stored = endpoint.events.submit(Event::Maintenance { host: host.clone(), until }, Vec::new()).await;
+    // It begins all the same: a script may name a host that Prometheus does not scrape.
+    let warning = if time.is_zero() { None } else { controls.hosts().await.warning(&host) };
+    let warning = warning.map(|text| format!("Warning: {text}\n")).unwrap_or_default();
+    let until = controls.shared.clock.now().after(time);
+    let stored = controls.events.submit(Event::Maintenance { host: host.clone(), until }, Vec::new()).await;
     match stored {
         Ok(Stored::OnDisk | Stored::InMemory) if time.is_zero() => {
             Answer::text(200, format!("The maintenance of {host} has ended.\n"))
@@ -39,8 +49,8 @@ async fn answer(endpoint: Arc<WebhookEndpoint>, head: Head) -> Answer {
         Ok(Stored::OnDisk | Stored::InMemory) => Answer::text(
             200,
             format!(
-                "No messages about {host} for {}. If something is wrong then, you get one message.\n",
-                head.query("time").unwrap_or_default()
+                "No messages about {host} for {}. If something is wrong then, you get one message.\n{warning}",
+                head.query_decoded("time").unwrap_or_default()
             ),
         ),
         Ok(Stored::Refused) => Answer::text(503, "the router cannot store this now, try again\n"),
@@ -50,7 +60,8 @@ async fn answer(endpoint: Arc<WebhookEndpoint>, head: Head) -> Answer {
 
 fn parse(head: &Head) -> Option<(String, Duration)> {
     let host = head.query_decoded("host").filter(|host| is_host(host))?;
-    let text: StrDeserializer<'_, Error> = head.query("time")?.into_deserializer();
+    let time = head.query_decoded("time")?;
+    let text: StrDeserializer<'_, Error> = time.as_str().into_deserializer();
     Some((host, Span::<0, { 7 * 86_400 }>::deserialize(text).ok()?.get()))
 }
 

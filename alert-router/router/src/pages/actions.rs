@@ -15,6 +15,8 @@ use crate::shared::Shared;
 
 /// The path; what was signed and the signature follow.
 pub const PATH: &str = "/act";
+/// Where the links on the preview page lead.
+const EXAMPLE: &str = "/act/example";
 /// How long a silence lasts; the label of the link says so too.
 const SILENCE: Duration = Duration::from_secs(4 * 3600);
 /// The most silences that one link makes.
@@ -25,6 +27,20 @@ const MAX_SILENCES: usize = 100;
 pub fn links(key: Key, external_url: &str, can_silence: bool) -> ActionLinks {
     let url = format!("{}{PATH}", external_url.trim_end_matches('/'));
     ActionLinks { url, can_silence, sign: Arc::new(move |path| key.sign(path)) }
+}
+
+/// `html` with links that do nothing in place of the signed ones.
+#[must_use]
+pub fn without_signatures(html: &str) -> String {
+    let unsigned = |html: String, action: Action| {
+        let start = format!("{PATH}/{}/", action.word());
+        let mut parts = html.split(&start);
+        let first = parts.next().unwrap_or_default();
+        let rest =
+            parts.map(|part| part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '/'));
+        std::iter::once(first).chain(rest).collect::<Vec<_>>().join(EXAMPLE)
+    };
+    Action::ALL.into_iter().fold(html.to_owned(), unsigned)
 }
 
 /// What the pages need.
@@ -139,6 +155,10 @@ impl Actions {
 
     /// The group of a valid link, if it still fires; otherwise a page that says why nothing can be done.
     fn group(&self, head: &Head) -> Result<(Wish, FiringGroup), Answer> {
+        if head.path() == EXAMPLE {
+            let text = "<h1>This button works only in the message</h1><p>Press it in Discord, the mail or ntfy.</p>";
+            return Err(answer(403, "Only an example", text));
+        }
         let Some(wish) = self.parse(head.path()) else {
             let text = "<h1>This link is not valid any more</h1><p>Use that of a newer message.</p>";
             return Err(answer(403, "Not valid", text));

@@ -1,15 +1,29 @@
 //! The router's HTML pages, for phones and small displays (800×480). They load nothing, and only the wall page has a script.
+//!
+//! They link to each other by paths that begin with `/`. The server puts the path of `external_url` before these.
 
+pub mod access;
 pub mod actions;
 pub mod history;
+pub mod hosts;
+pub mod login;
 pub mod maintenance;
 pub mod runbooks;
 pub mod signed;
 pub mod status;
 pub mod wall;
 
+use std::sync::Arc;
+
 pub use gjallarhorn_service::http::escape;
-use gjallarhorn_service::http::{Answer, HeaderValue, header};
+use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
+
+use crate::endpoint::auth::Authentication;
+use crate::event_loop::EventSender;
+use crate::shared::Shared;
+use access::Access;
+use hosts::Hosts;
+use wall::prometheus::Prometheus;
 
 /// The style of all pages; a test keeps it free of anything that would load.
 const STYLE: &str = include_str!("style.css");
@@ -20,6 +34,53 @@ pub const AGAIN: Option<&str> = Some("10");
 /// The pages in the menu.
 const MENU: [(&str, &str); 5] =
     [("/", "Status"), ("/wall", "Wall"), ("/history", "History"), ("/preview", "Preview"), ("/runbooks", "Runbooks")];
+
+/// What the pages and commands need that mute alerts.
+#[derive(Debug)]
+pub struct Controls {
+    /// Who may use them.
+    pub access: Arc<Access>,
+    /// The engine.
+    pub shared: Arc<Shared>,
+    /// The event loop.
+    pub events: EventSender,
+    /// Knows the hosts.
+    pub prometheus: Arc<Option<Prometheus>>,
+}
+
+impl Controls {
+    /// Controls with only the token for commands, and no list of hosts.
+    pub(crate) fn plain(
+        shared: &Arc<Shared>,
+        events: &EventSender,
+        authentication: Authentication,
+        key: Option<signed::Key>,
+    ) -> Controls {
+        let access = Arc::new(Access { needs_login: false, key, authentication, shared: shared.clone() });
+        Controls { access, shared: shared.clone(), events: events.clone(), prometheus: Arc::default() }
+    }
+
+    /// The hosts that are known.
+    pub async fn hosts(&self) -> Hosts {
+        Hosts::known(&self.shared, self.prometheus.as_ref().as_ref()).await
+    }
+}
+
+/// Sends the browser on to another path.
+fn redirect(path: &str) -> Answer {
+    Answer::text(303, "").with(header::LOCATION, path.try_into().unwrap_or(HeaderValue::from_static("/")))
+}
+
+/// A field of a form, as it was sent. Ours need no decoding.
+fn field<'a>(request: &'a Request, name: &str) -> Option<&'a str> {
+    let mut pairs = str::from_utf8(&request.body).ok()?.split('&').filter_map(|pair| pair.split_once('='));
+    pairs.find(|(key, _)| *key == name).map(|(_, value)| value)
+}
+
+/// The refresh of a page that was opened on the display on the wall, which returns to the alerts by itself.
+fn back_to_wall(head: &Head) -> Option<&'static str> {
+    (head.query("from") == Some("wall")).then_some(runbooks::BACK)
+}
 
 /// The answer that carries a page.
 #[must_use]

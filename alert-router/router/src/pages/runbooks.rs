@@ -4,11 +4,11 @@ use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
-use super::{answer, escape, frame};
+use super::{answer, back_to_wall, escape, frame};
 
 const PATH: &str = "/runbooks";
 /// A display on the wall shows alerts again after five minutes.
-pub const BACK: &str = "300;url=/wall";
+pub const BACK: &str = "300;url='/wall'";
 
 static RUNBOOKS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/runbooks");
 
@@ -17,7 +17,7 @@ static RUNBOOKS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/runbook
 pub fn route() -> Route {
     let shown = |request: gjallarhorn_service::http::Request| {
         let name = request.head.path().strip_prefix(PATH).unwrap_or_default().trim_matches('/').to_owned();
-        let refresh = request.head.query("from").filter(|from| *from == "wall").map(|_| BACK);
+        let refresh = back_to_wall(&request.head);
         std::future::ready(if name.is_empty() { list() } else { runbook(&name, refresh) })
     };
     Route::get(PATH, shown).and_below()

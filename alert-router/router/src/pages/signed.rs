@@ -32,15 +32,22 @@ impl Key {
     /// It cannot be written.
     pub fn open(state_dir: &Path) -> Result<Key> {
         let path = state_dir.join(KEY_FILE);
-        let known = bounded::read(&path, KEY_BYTES).ok().filter(|bytes| bytes.len() == KEY_BYTES);
-        if let Some(bytes) = known {
-            return Ok(Key(hmac::Key::new(HMAC_SHA256, &bytes)));
+        if let Some(key) = Key::read(state_dir) {
+            return Ok(key);
         }
         let mut bytes = [0; KEY_BYTES];
         SystemRandom::new().fill(&mut bytes).ok().context("no random numbers for the key of links")?;
         let file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&path);
         file.and_then(|mut file| file.write_all(&bytes)).with_context(|| format!("write {}", path.display()))?;
         Ok(Key(hmac::Key::new(HMAC_SHA256, &bytes)))
+    }
+
+    /// The key in the state folder, if there is one that this process may read.
+    #[must_use]
+    pub fn read(state_dir: &Path) -> Option<Key> {
+        let bytes =
+            bounded::read(&state_dir.join(KEY_FILE), KEY_BYTES).ok().filter(|bytes| bytes.len() == KEY_BYTES)?;
+        Some(Key(hmac::Key::new(HMAC_SHA256, &bytes)))
     }
 
     /// The signature of a path.

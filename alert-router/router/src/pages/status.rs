@@ -7,7 +7,7 @@ use std::time::Duration;
 use gjallarhorn_engine::{FiringGroup, Severity, TargetName, TargetStatus, Timestamp};
 use gjallarhorn_service::http::Head;
 
-use super::wall::view::facts_about;
+use super::wall::view::{commands, facts_about};
 use super::{AGAIN, ago, escape, frame};
 use crate::endpoint::arrivals::Refused;
 use crate::endpoint::refusals;
@@ -34,6 +34,9 @@ pub fn page(shared: &Shared, _head: &Head) -> String {
     }
     body.push_str(&list(&troubles, shared.clock.now()));
     body.push_str(&maintenance(shared));
+    for warning in &shared.site().warnings {
+        let _ = write!(body, "<p class=\"note\">{}</p>", commands(warning));
+    }
     body.push_str(&targets(shared));
     body.push_str(&senders(shared));
     body.push_str(&journal(shared));

@@ -30,8 +30,10 @@ use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};
 use crate::event_loop::{EventLoop, EventSender};
 use crate::journal::Writer;
 use crate::ledger::LedgerError;
+use crate::pages::Controls;
+use crate::pages::access::Access;
 use crate::pages::actions::Actions;
-use crate::pages::maintenance::Maintenance;
+use crate::pages::login::Login;
 use crate::pages::signed::Key;
 use crate::pages::wall::prometheus::Prometheus;
 use crate::secrets::{Credentials, Secrets};
@@ -90,16 +92,18 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     }
     let prometheus = Arc::new(config.prometheus.as_deref().map(Prometheus::new).transpose()?);
     let config = Arc::new(config);
-    let mut site = site(&shared, &secrets, config.state_dir.clone(), endpoint).route(pages::wall::route(
-        &shared,
-        &secrets,
-        &prometheus,
-    ));
-    if let Ok(key) = Key::open(&config.state_dir) {
-        let maintenance = Maintenance { key: key.clone(), shared: shared.clone(), events: events.clone(), prometheus };
-        let actions = Actions { key, shared: shared.clone(), events: events.clone(), alertmanagers };
-        site = actions.routes().into_iter().chain(maintenance.routes()).fold(site, Site::route);
-    }
+    shared.site().has_users = web_config.as_ref().is_some_and(WebConfig::has_users);
+    reload::configure_pages(&shared, &config);
+    let access = Arc::new(Access {
+        needs_login: config.login == Some(true),
+        key: Key::open(&config.state_dir).ok(),
+        authentication: endpoint.authentication.clone(),
+        shared: shared.clone(),
+    });
+    let site = read_only_site(&shared, &secrets, config.state_dir.clone(), endpoint);
+    let site = site.route(pages::wall::route(&shared, &secrets, &prometheus));
+    let controls = Arc::new(Controls { access, shared: shared.clone(), events: events.clone(), prometheus });
+    let site = with_controls(site, &controls, alertmanagers);
     let reloader = reload::reloader(source, config, shared, events.clone(), secrets);
     let served = Program::new(site, listeners).web_config(web_config).reload(reloader).run().await;
 
@@ -130,21 +134,48 @@ fn endpoint(
     })
 }
 
-/// The whole site.
+/// Adds all routes that mute alerts, and guards the reload.
+fn with_controls(mut site: Site, controls: &Arc<Controls>, alertmanagers: Option<Alertmanagers>) -> Site {
+    let Controls { access, shared, events, .. } = &**controls;
+    let mut routes = vec![endpoint::maintenance::guarded(controls)];
+    routes.extend(Login::routes(access));
+    if let Some(key) = access.key.clone() {
+        routes.extend(Actions { key, shared: shared.clone(), events: events.clone(), alertmanagers }.routes());
+        routes.extend(pages::maintenance::routes(controls));
+    }
+    if access.needs_login {
+        let access = access.clone();
+        site = site.reload_guard(move |head| access.command(head));
+    }
+    routes.into_iter().fold(site, Site::route)
+}
+
+/// The webhook endpoint, `/v1/maintenance`, and the pages that need only the engine and the ledger.
 #[must_use]
 pub fn site(shared: &Arc<Shared>, secrets: &Arc<Secrets>, state_dir: PathBuf, endpoint: Arc<WebhookEndpoint>) -> Site {
+    let maintenance = endpoint::maintenance::route(&endpoint);
+    read_only_site(shared, secrets, state_dir, endpoint).route(maintenance)
+}
+
+/// The webhook endpoint, and the pages that change nothing.
+fn read_only_site(
+    shared: &Arc<Shared>,
+    secrets: &Arc<Secrets>,
+    state_dir: PathBuf,
+    endpoint: Arc<WebhookEndpoint>,
+) -> Site {
     let about = About {
         name: "gjallarhorn-router",
         version: env!("CARGO_PKG_VERSION"),
         about: "Sends alerts to Discord, mail and ntfy without losing one.",
     };
     let health = Health::new(env!("CARGO_PKG_VERSION"));
-    let (metrics, ready) = (shared.clone(), shared.clone());
+    let (metrics, ready, prefix) = (shared.clone(), shared.clone(), shared.clone());
     let ledger = LedgerReader::new(state_dir, shared.clone(), secrets.clone());
     Site::new(about)
         .metrics(page(move || metrics_page::page(&metrics, &health)))
         .ready(Arc::new(move || ready.journal().failing.map_or(Ok(()), |reason| Err(format!("journal: {reason}")))))
-        .route(endpoint::maintenance::route(&endpoint))
+        .prefix(move || prefix.prefix())
         .route(endpoint.senders_route())
         .route(endpoint.route())
         .route(shown("/", shared, secrets, pages::status::page))

@@ -16,6 +16,7 @@ use tracing::{info, warn};
 use super::{boot, metrics_page};
 use crate::config::{Config, check, deprecated};
 use crate::event_loop::EventSender;
+use crate::pages::access;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
 
@@ -104,10 +105,20 @@ pub fn reloader(
             engine.configured()
         };
         events.submit_blocking(configured)?;
+        configure_pages(&shared, &config);
         let secrets = secrets.refresh(&environment);
         shared.announce(u64::MAX);
         Ok(format!("routes and timing are in force, {secrets} secrets have changed"))
     }
+}
+
+/// Gives the pages their path and their warnings, and logs these.
+pub(super) fn configure_pages(shared: &Shared, config: &Config) {
+    let url = config.external_url.as_deref().and_then(|url| url.parse::<hyper::Uri>().ok());
+    let mut site = shared.site();
+    site.prefix = url.map(|url| url.path().trim_end_matches('/').to_owned()).unwrap_or_default();
+    site.warnings = access::warnings_with(config, site.has_users);
+    site.warnings.iter().for_each(|warning| warn!("{warning}"));
 }
 
 /// Looks at the secret files now and then; a target that was stopped for its secret is tried again with the new one.

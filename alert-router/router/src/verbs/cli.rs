@@ -19,6 +19,7 @@ Examples:
   gjallarhorn-router explain                          what went wrong lately
   gjallarhorn-router history                          which alerts fired in the last seven days, and which most often
   sudo gjallarhorn-router maintenance odin 30m        no messages about odin while you work on it
+  sudo gjallarhorn-router login                       a code that lets a phone or the display on the wall mute alerts
   gjallarhorn-router render alert.json --target line  what a phone would show of a webhook
 
 Files:
@@ -109,6 +110,11 @@ pub enum Verb {
         /// How long: 30m, 2h; 0s ends it now
         time: String,
     },
+    /// Print a code with which a browser logs in to the router's pages
+    ///
+    /// With `login: true` in the configuration, the pages that mute alerts ask for it, once in each browser. Asks the router on this
+    /// machine, so run it with sudo.
+    Login,
     /// Print what a phone, Discord or a mail reader would show of a webhook
     Render {
         /// File with the JSON that Alertmanager posts; `-` for standard input

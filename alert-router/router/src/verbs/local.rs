@@ -10,6 +10,8 @@ use crate::config::Config;
 use crate::endpoint::SENDERS_PATH;
 use crate::endpoint::arrivals::Report;
 use crate::endpoint::auth::Authentication;
+use crate::pages::access::{LOCAL_HEADER, local_proof};
+use crate::pages::signed::Key;
 use crate::secrets::Credentials;
 
 /// The URL of the router on this machine, and a client for it. With TLS, the client accepts only the certificate that the router uses.
@@ -37,10 +39,16 @@ pub async fn ask(web_config: Option<&Path>, config: &Config, method: Method, pat
     if let Some(authorization) = Authentication::new(endpoint, credentials.secrets).header() {
         request = request.header("authorization", &authorization)?;
     }
+    if let Some(key) = Key::read(&config.state_dir) {
+        request = request.header(LOCAL_HEADER, &local_proof(&key))?;
+    }
     let response = client.send(request).await.context("the router does not answer; is it running?")?;
     let answer = String::from_utf8_lossy(&response.body).into_owned();
     match response.status {
         200 => Ok(answer),
+        401 if endpoint.bearer_token_files.is_empty() && endpoint.basic_auth.is_none() => {
+            bail!("the running router refuses this; run it with sudo, and with the router's configuration")
+        }
         401 => bail!("the running router refuses the token of this configuration; restart it"),
         404 => bail!("the running router is older than this program; restart it"),
         _ => bail!("{}", answer.trim_end()),

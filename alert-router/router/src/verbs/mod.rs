@@ -1,5 +1,6 @@
 //! The command line: what can be asked, and who answers.
 
+mod ask;
 pub mod check;
 pub mod cli;
 pub mod explain;
@@ -38,6 +39,7 @@ pub fn run(mut cli: Cli) -> ExitCode {
         Verb::Explain { what } => explain::run(&cli.options, what.as_deref()),
         Verb::History { days } => history::run(&cli.options, days),
         Verb::Maintenance { host, time } => maintenance::run(&cli.options, &host, &time),
+        Verb::Login => ask::login(&cli.options),
         Verb::Render { fixture, target, source } => render::run(&fixture, target, &source),
         Verb::SendTest { targets } => send_test::run(&cli.options, &targets),
         Verb::Rules(to) => report(to.write_rules()),

@@ -173,7 +173,7 @@ fn what_to_do(alert: &FiringGroup) -> String {
 }
 
 /// Text with commands in backticks.
-fn commands(text: &str) -> String {
+pub(in crate::pages) fn commands(text: &str) -> String {
     let part = |(index, part): (usize, &str)| match index % 2 {
         0 => escape(part),
         _ => format!("<code>{}</code>", escape(part)),

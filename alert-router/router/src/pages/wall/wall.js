@@ -25,7 +25,7 @@ function show(html) {
 
 async function refresh() {
   try {
-    const response = await fetch("/wall?part=1", { signal: AbortSignal.timeout(10000) });
+    const response = await fetch("?part=1", { signal: AbortSignal.timeout(10000) });
     const version = () => now.querySelector("main").dataset.version;
     const old = version();
     if (response.ok) {

@@ -1,7 +1,7 @@
 //! The page `/preview`: each message as a lock screen, Discord and a mail reader show it.
 //!
 //! Discord's markdown is converted to HTML, as far as the engine uses it. Every character goes through [`escape`], so no part
-//! of a label can become markup.
+//! of a label can become markup. Whoever reads the page may not act on its alerts, so the links for that are left out.
 
 use std::fmt::Write as _;
 
@@ -10,7 +10,7 @@ use gjallarhorn_service::http::Head;
 
 use super::messages::Message;
 use crate::ledger::{local, span};
-use crate::pages::{AGAIN, ago, escape, frame};
+use crate::pages::{AGAIN, actions, ago, escape, frame};
 use crate::shared::Shared;
 
 /// The page.
@@ -38,7 +38,7 @@ pub fn page(shared: &Shared, head: &Head) -> String {
             mails(&message.mails),
         );
     }
-    frame("What your phone would show", "/preview", AGAIN.filter(|_| !still), &body)
+    frame("What your phone would show", "/preview", AGAIN.filter(|_| !still), &actions::without_signatures(&body))
 }
 
 /// A refresh closes the mail that one is reading, so it can be stopped.

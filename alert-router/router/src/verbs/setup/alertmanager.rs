@@ -1,8 +1,8 @@
 //! What Alertmanager needs to send its alerts to this router.
 
-use super::questions::is_open;
 use super::servers::url;
 use crate::config::Config;
+use crate::pages::access::is_open;
 
 /// The commands and the text for `alertmanager.yml`.
 #[must_use]

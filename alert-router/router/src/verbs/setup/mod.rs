@@ -42,6 +42,11 @@ Try again with: sudo gjallarhorn-router send-test
 More reasons: docs/discord.md in the sources
 ";
 
+const LOGIN: &str = "
+Other machines can read the router's pages. To start a maintenance or close an alert there, a browser needs a code, once:
+sudo gjallarhorn-router login
+";
+
 /// Sets the router up, or removes what was set up.
 #[must_use]
 pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
@@ -100,6 +105,9 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
         return Ok(());
     }
     ring(path, flags)?;
+    if draft.config.login == Some(true) {
+        print(LOGIN);
+    }
     print(&alertmanager::instructions(&draft.config));
     Ok(())
 }

@@ -9,7 +9,7 @@ use super::dialog::{ask, ask_secret, ask_yes};
 use super::draft::{Draft, Given, MailAnswers};
 use super::servers;
 use crate::config::Config;
-use crate::targets::mail::smtp::is_this_machine;
+use crate::pages::access::{is_open, is_reachable};
 use crate::targets::mail::{Mail, MailServer};
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::print;
@@ -37,6 +37,9 @@ pub(super) fn ask_all(draft: &mut Draft, options: &Options, flags: &SetupOptions
     secret(draft, flags.ntfy_topic_url_file.as_deref(), ask.then_some((NTFY, ntfy)), Draft::ntfy)?;
     listen(draft, options, ask)?;
     servers::find_all(draft, ask)?;
+    if is_reachable(&draft.config) {
+        draft.config.login.get_or_insert(true);
+    }
     let heartbeat = has(draft.config.heartbeat.is_some());
     secret(draft, flags.heartbeat_url_file.as_deref(), ask.then_some((HEARTBEAT, heartbeat)), Draft::heartbeat)
 }
@@ -130,10 +133,4 @@ fn listen(draft: &mut Draft, options: &Options, ask: bool) -> Result<()> {
         draft.config.endpoint.bearer_token_files.push(token);
     }
     Ok(())
-}
-
-/// Whether other machines can reach the router.
-pub(super) fn is_open(config: &Config) -> bool {
-    let is_local = |address: &String| address.rsplit_once(':').is_some_and(|(host, _)| is_this_machine(host));
-    !config.listen.iter().all(is_local)
 }

@@ -8,8 +8,8 @@ use gjallarhorn_service::runtime;
 
 use super::dialog::ask;
 use super::draft::Draft;
-use super::questions::is_open;
 use crate::config::Config;
+use crate::pages::access::is_open;
 use crate::verbs::{local, print};
 
 /// A server, its usual port, and a path that only it has.

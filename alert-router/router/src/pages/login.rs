@@ -1,0 +1,154 @@
+//! The page `/login`: a browser logs in with a code that `gjallarhorn-router login` prints.
+//!
+//! There is no password to store, or to type on a display without a keyboard: the page has keys for the digits. A code is used once,
+//! and ends after a few minutes or wrong tries. While there is none, there is nothing to guess.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use gjallarhorn_service::http::{Answer, Head, Request, Route, header};
+use ring::rand::{SecureRandom as _, SystemRandom};
+use subtle::ConstantTimeEq as _;
+use tokio::time::Instant;
+use tracing::info;
+
+use super::access::Access;
+use super::{field, redirect, signed};
+
+/// The path of the page. The path to go to afterwards follows it.
+pub const PATH: &str = "/login";
+/// The path at which a command gets a code.
+pub const CODE_PATH: &str = "/v1/login";
+const DIGITS: usize = 8;
+const VALID: Duration = Duration::from_secs(600);
+/// With these, a code is guessed once in a million times.
+const TRIES: u32 = 100;
+
+/// The page, and the code that it waits for.
+#[derive(Debug)]
+pub struct Login {
+    access: Arc<Access>,
+    code: Mutex<Option<Code>>,
+}
+
+#[derive(Debug)]
+struct Code {
+    digits: String,
+    until: Instant,
+    tries: u32,
+}
+
+impl Code {
+    fn new(now: Instant) -> Option<Code> {
+        let mut bytes = [0; 8];
+        SystemRandom::new().fill(&mut bytes).ok()?;
+        let digits = format!("{:0DIGITS$}", u64::from_le_bytes(bytes) % 100_000_000);
+        Some(Code { digits, until: now + VALID, tries: TRIES })
+    }
+}
+
+/// Whether `typed` is the code, which is then used up.
+fn redeem(waiting: &mut Option<Code>, typed: &str, now: Instant) -> bool {
+    let Some(code) = waiting.take().filter(|code| now < code.until && code.tries > 0) else { return false };
+    let is_right = bool::from(code.digits.as_bytes().ct_eq(typed.as_bytes()));
+    *waiting = (!is_right).then(|| Code { tries: code.tries - 1, ..code });
+    is_right
+}
+
+impl Login {
+    /// The routes.
+    #[must_use]
+    pub fn routes(access: &Arc<Access>) -> [Route; 3] {
+        let shown = Arc::new(Login { access: access.clone(), code: Mutex::default() });
+        let (posted, asked, guard) = (shown.clone(), shown.clone(), access.clone());
+        [
+            Route::get(PATH, move |request| std::future::ready(shown.show(&request.head))).and_below(),
+            Route::post(PATH, move |request| std::future::ready(posted.press(&request))).and_below(),
+            Route::post(CODE_PATH, move |_| std::future::ready(asked.new_code()))
+                .guard(move |head| guard.command(head)),
+        ]
+    }
+
+    fn code(&self) -> MutexGuard<'_, Option<Code>> {
+        self.code.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn new_code(&self) -> Answer {
+        if !self.access.needs_login {
+            return Answer::text(409, "this router needs no login: its configuration does not have `login: true`\n");
+        }
+        let Some(code) = Code::new(Instant::now()).filter(|_| self.access.key.is_some()) else {
+            return Answer::text(503, "nobody can log in, because the router cannot write its key to `state_dir`\n");
+        };
+        let (first, second) = code.digits.split_at(DIGITS / 2);
+        let text = format!(
+            "{first} {second}\nType this code where the router's page asks for it. It logs in one browser, within {} minutes.\n",
+            VALID.as_secs() / 60
+        );
+        *self.code() = Some(code);
+        Answer::text(200, text)
+    }
+
+    fn show(&self, head: &Head) -> Answer {
+        if self.access.is_logged_in(head) { redirect(&next(head)) } else { page(200, "", "", head) }
+    }
+
+    /// A key of the page adds a digit or deletes one. The last digit logs in.
+    fn press(&self, request: &Request) -> Answer {
+        let (head, key) = (&request.head, field(request, "key").unwrap_or("enter"));
+        let typed = field(request, "code").unwrap_or_default().chars().chain(key.chars());
+        let mut typed: String = typed.filter(char::is_ascii_digit).take(DIGITS).collect();
+        if key == "back" {
+            typed.pop();
+        }
+        if key != "enter" && typed.len() < DIGITS {
+            return page(200, &typed, "", head);
+        }
+        let is_right = redeem(&mut self.code(), &typed, Instant::now());
+        match self.access.cookie(head).filter(|_| is_right) {
+            Some(cookie) => {
+                info!(peer = %head.peer.ip(), "a browser has logged in");
+                redirect(&next(head)).with(header::SET_COOKIE, cookie)
+            }
+            None => page(403, "", "<p class=\"bad\">This code is wrong, used or too old.</p>", head),
+        }
+    }
+}
+
+/// Where the browser wanted to go: always a path of this site.
+fn next(head: &Head) -> String {
+    let path = head.path().strip_prefix(PATH).unwrap_or_default().trim_start_matches(['/', '\\']);
+    format!("/{path}{}", head.uri.query().map(|query| format!("?{query}")).unwrap_or_default())
+}
+
+fn page(status: u16, typed: &str, error: &str, head: &Head) -> Answer {
+    let key = |digit| format!("<button name=\"key\" value=\"{digit}\">{digit}</button>");
+    let keys: String = (1..=9).chain([0]).map(key).collect();
+    // The key Enter presses the first button.
+    let body = format!(
+        "<form method=\"post\" class=\"login\"><div><h1>Log in</h1>{error}<p>To mute alerts, this browser needs a code, once. Run this \
+         on the router's machine:</p><p><code>sudo gjallarhorn-router login</code></p>\
+         <input name=\"code\" value=\"{typed}\" aria-label=\"Code\" placeholder=\"Code\" inputmode=\"numeric\" autocomplete=\"off\">\
+         <button>Log in</button></div><div class=\"keys\">{keys}<button name=\"key\" value=\"back\">Delete</button></div></form>"
+    );
+    signed::answer(status, "Log in", PATH, super::back_to_wall(head), &body)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_code_ends_with_its_use_its_time_and_its_tries() {
+        let now = Instant::now();
+        for (wrong_tries, later, is_accepted) in
+            [(TRIES - 1, VALID / 2, true), (TRIES, Duration::ZERO, false), (0, VALID, false)]
+        {
+            let mut waiting = Code::new(now);
+            let digits = waiting.as_ref().unwrap().digits.clone();
+            assert!((0..wrong_tries).all(|_| !redeem(&mut waiting, "", now)));
+            assert_eq!(redeem(&mut waiting, &digits, now + later), is_accepted);
+            assert!(!redeem(&mut waiting, &digits, now));
+        }
+    }
+}
