@@ -47,6 +47,11 @@ for values in "$chart"/ci/*.yaml; do
 done
 ! helm template "$chart" --set exporter.privilegd=true >/dev/null 2>&1 || fail "a misspelt value is accepted"
 ! helm template "$chart" --set router.nodePort=30193 >/dev/null 2>&1 || fail "the router is opened to the network without a token"
+router() { helm template "$chart" --show-only templates/router.yaml "$@"; }
+[[ $(router) == *'login: true'* ]] || fail "everybody who reaches the router can mute alerts"
+[[ $(router --set router.login=false) == *'login: false'* ]] || fail "the login cannot be turned off"
+[[ $(router --set router.login=null; router --set image.tag=0.1.0) != *login:* ]] || fail "values or an image of 0.1.0 get a login"
+[[ $(router) == "$(router)" ]] || fail "each render differs, so GitOps would restart the router"
 images=$(helm template "$chart" | grep ' image: '; helm template "$chart" --set image.registry=ghcr.io/gjallarhorn | grep ' image: ')
 ! grep -v ' image: localhost/' <<<"$images" || fail "an image is pulled from a registry that nobody named"
 [[ $(helm template "$chart" --set router.config.external_url=http://pi.lan) == *'"http://pi.lan/runbooks/'* ]] ||

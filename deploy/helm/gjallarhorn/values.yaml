@@ -66,6 +66,9 @@ router:
   # A Secret with the bearer token that Alertmanager sends, in the key `token`. Without it, the router accepts webhooks from the
   # namespaces in `networkPolicy.namespaces` without authentication.
   tokenSecret: ""
+  # Only a browser that has logged in can start a maintenance or close an alert, and scripts need the token. It needs no Secret:
+  # `gjallarhorn-router login` in the pod prints a code. false: everybody who reaches the router may do this.
+  login: true
   # A port of every node (30000 to 32767) on which your network reaches the router's pages, such as /wall. 0: only inside the cluster.
   # Needs `tokenSecret`.
   nodePort: 0

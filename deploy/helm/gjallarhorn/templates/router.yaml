@@ -11,6 +11,10 @@
 {{- with .tokenSecret }}
 {{- $_ := set $defaults "endpoint" (dict "bearer_token_files" (list (printf "/etc/gjallarhorn/secrets/%s/token" .))) }}
 {{- end }}
+{{- /* `--reuse-values` of an older chart has no `login`, and the router then warns. The image of 0.1.0 refuses the key. */}}
+{{- if and (kindIs "bool" .login) (ne (toString $.Values.image.tag) "0.1.0") }}
+{{- $_ := set $defaults "login" .login }}
+{{- end }}
 {{- /* Quiet hours in UTC would hold back warnings by day in much of the world. */}}
 {{- if not .timeZone }}
 {{- $_ := set $defaults "timing" (dict "quiet_hours" "off") }}

@@ -15,6 +15,7 @@ data:
         webhook_url_file: /etc/gjallarhorn/secrets/discord/url
     listen:
     - :19193
+    login: true
     timing:
       quiet_hours: "off"
 ---
@@ -59,7 +60,7 @@ spec:
         app.kubernetes.io/component: router
         app.kubernetes.io/version: "0.2.0"
       annotations:
-        checksum/config: 84ae11d93221343dc93c71df444abe45099d63ff4e5595cbdd6d61226bbb436f
+        checksum/config: e37e0905e30434fc84a77dcd5da8ce1e1cbf951ad34f1982168d105183008fec
     spec:
       enableServiceLinks: false
       automountServiceAccountToken: false
