@@ -84,6 +84,18 @@ pub enum DecisionKind {
     TargetStopped,
     /// A stopped target was started again.
     TargetResumed,
+    /// There is no fresh data about an alert. It stays open.
+    NoData,
+    /// There is fresh data about an alert again.
+    DataBack,
+    /// The most severe alerts of a group have had no data for minutes.
+    Unknown,
+    /// A group that was unknown has fresh data again.
+    KnownAgain,
+    /// The episode ends without a recovery: what it was about is gone. [`DecisionKind::Closed`] follows.
+    Removed,
+    /// The episode ends without a recovery: Prometheus says nothing about it any more. [`DecisionKind::Closed`] follows.
+    NoLongerReported,
 }
 
 /// The decisions of one event, in the order in which they were made.

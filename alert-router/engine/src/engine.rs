@@ -9,9 +9,9 @@ use crate::notification::Notification;
 use crate::plan::{self, Next};
 use crate::policy::Policy;
 use crate::render::{self, Draft, FiringGroup};
-use crate::state::{Group, RestoreError, State};
+use crate::state::{Group, RestoreError, State, TrackedAlert};
 use crate::time::Timestamp;
-use crate::webhook::{Labels, Webhook};
+use crate::webhook::{Alert, Labels, Webhook};
 
 /// Decides which notifications the targets are sent.
 #[derive(Clone, Debug)]
@@ -59,6 +59,19 @@ pub struct ReportedGroup {
     pub suppression: Option<Suppression>,
 }
 
+/// An alert that fires, to compare it with what its sender has.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReportedAlert {
+    /// Its key.
+    pub key: AlertKey,
+    /// The start that the sender last gave it. After a restart of Prometheus that is later than the one in the key.
+    pub starts_at: Timestamp,
+    /// The sender has dropped it, and it is not known yet whether it has ended.
+    pub is_lost: bool,
+    /// Its annotation `nodes`, which decides whether a maintenance holds it back.
+    pub nodes: Option<String>,
+}
+
 impl Engine {
     /// A new engine. Apply [`Engine::configured`] at once, so that alerts that fired before are combined into one message.
     pub fn new(policy: Policy) -> Self {
@@ -91,6 +104,12 @@ impl Engine {
     /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because the router that wrote it had none.
     pub fn apply_format_1(&mut self, at: Timestamp, event: &Format1Event) -> Vec<Decision> {
         self.state.apply_format_1(&self.policy, at, event)
+    }
+
+    /// Makes the engine believe every end, as earlier releases did, until the next [`Event::Configured`]. This is for the replay of
+    /// their events.
+    pub fn believe_every_end(&mut self) {
+        self.state.knows_unknown = false;
     }
 
     /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that its sender tries again, and apply
@@ -144,6 +163,28 @@ impl Engine {
             suppression: group.suppression,
         };
         groups.map(reported).collect()
+    }
+
+    /// The firing alerts of a sender, with what [`Engine::reported_groups`] does not say.
+    pub fn reported_alerts(&self, source: &str) -> Vec<ReportedAlert> {
+        let groups = self.state.groups.values().filter(|group| group.open && group.source == source);
+        let reported = |alert: &TrackedAlert| ReportedAlert {
+            key: alert.key.clone(),
+            starts_at: alert.senders_start(),
+            is_lost: alert.is_lost(),
+            nodes: alert.annotations.get("nodes").map(str::to_owned),
+        };
+        groups.flat_map(Group::firing).map(reported).collect()
+    }
+
+    /// Whether a webhook of a sender about this alert would be ignored, because the alert has ended here.
+    pub fn has_ended(&self, source: &str, alert: &Alert) -> bool {
+        self.state.senders.get(source).is_some_and(|sender| sender.ended.is_over(alert))
+    }
+
+    /// How many alerts are unknown.
+    pub fn unknown_alerts(&self) -> usize {
+        self.state.groups.values().filter(|group| group.open).flat_map(Group::unknown).count()
     }
 
     /// The hosts that a person works on at `now`, and until when.

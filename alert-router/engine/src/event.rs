@@ -81,6 +81,19 @@ pub enum Event {
         /// The alerts.
         alerts: Vec<AlertKey>,
     },
+    /// Alertmanager's API lists these alerts again, after it had dropped them. It sends no webhook about that if they are silenced, or if
+    /// it has not reported their end.
+    Listed {
+        /// The configured name of the sender.
+        source: String,
+        /// The alerts.
+        alerts: Vec<AlertKey>,
+    },
+    /// A person closes the unknown alerts of a group, because what they are about was removed. Only a new sight of the fault opens them again.
+    Removed {
+        /// The group.
+        group: GroupId,
+    },
     /// A person works on the alerts of a group. There are no reminders for a day, or until another alert fires.
     Acknowledged {
         /// The group.

@@ -71,6 +71,8 @@
 //! | label `alertname` = `Watchdog` | shows that the sender works; it is not sent to targets. `InfoInhibitor` is not sent either |
 //! | annotation `summary` | the first line: `{where}: {what}, {consequence or number}. {first thing to do}` |
 //! | annotation `over` | the first line when the alert is resolved: `{where}: {what is well again}`, to which ` after 15 min` is added |
+//! | annotation `evidence` | what Prometheus saw last; it decides whether an end is a recovery, and is never shown |
+//! | annotation `nodes` | the hosts whose maintenance holds the alert back, in place of its own |
 //! | annotations `action`, `description`, `runbook_url`, `dashboard_url` | the embed or mail; commands are in backticks |
 //!
 //! Summaries of other rule sets do not begin with a place and often name nothing ("Pod is crash looping."). Their line is
@@ -101,7 +103,7 @@ pub mod webhook;
 
 pub use apply::format_1::Format1Event;
 pub use decision::{Decision, DecisionKind};
-pub use engine::{Engine, ReportedGroup, SenderStatus, TargetStatus};
+pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, TargetStatus};
 pub use event::{Event, Outcome, Suppression};
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 pub use notification::{Digest, Kind, Notification, NotifiedGroup};

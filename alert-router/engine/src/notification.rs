@@ -37,7 +37,7 @@ pub struct Notification {
     pub held_up: Option<String>,
     /// It is not known how an earlier attempt ended, so the message may arrive twice.
     pub possibly_repeated: bool,
-    /// A fallback was sent the same alerts, so this message makes no sound.
+    /// A fallback was sent the same alerts, or it is only a notice, so this message makes no sound.
     #[serde(default)]
     pub quiet: bool,
     /// An id that all retries share. It becomes part of the Message-ID of mails.
@@ -59,6 +59,9 @@ pub struct NotifiedGroup {
     pub alerts: Vec<AlertKey>,
     /// The new alerts of a short message. If it cannot name all of them, the main message that is edited next does.
     pub news: Vec<AlertKey>,
+    /// The group is unknown.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unknown: bool,
 }
 
 /// The kinds of messages.
@@ -82,6 +85,8 @@ pub enum Kind {
     ResolvedLate,
     /// Several groups in one message.
     Digest(Digest),
+    /// The group became unknown, or data is back: a silent message for a target that cannot edit.
+    Data,
 }
 
 /// Why several groups are in one message.
@@ -118,6 +123,7 @@ impl Kind {
             Self::Repost => "message posted again",
             Self::Resolved => "new message, alerts are resolved",
             Self::ResolvedLate => "new message, alerts were resolved before it could be sent",
+            Self::Data => "new message, data is missing or back",
             Self::Digest(Digest::Storm) => "one message for many new groups",
             Self::Digest(Digest::AlreadyFiring) => "one message for alerts that already fired",
             Self::Digest(Digest::Resolved) => "one message for many resolved groups",

@@ -44,6 +44,8 @@ gjallarhorn_metrics::families! {
     pub DEAD_LETTERS = counter "gjallarhorn_router_dead_letters_total" None [];
     /// Time since the last webhook of a sender.
     pub LAST_WEBHOOK_AGE = gauge "gjallarhorn_router_last_webhook_age_seconds" Seconds [sender];
+    /// Open alerts about which there has been no fresh data for minutes.
+    pub UNKNOWN_ALERTS = gauge "gjallarhorn_router_unknown_alerts" None [];
     /// Whether the journal can be written (1) or alerts are kept in memory only (0).
     pub JOURNAL_UP = gauge "gjallarhorn_router_journal_up" None [];
     /// Bytes that the journal uses; absent until they were counted.

@@ -15,7 +15,9 @@ use crate::journal::{Entry, StoredState};
 
 const RECEIVED: &str = "received";
 /// The kind of the event that a router writes when it starts.
-pub(crate) const CONFIGURED: &str = "configured";
+pub(crate) const CONFIGURED: &str = "configured-2";
+/// The same of a router that believed every end of an alert.
+pub(crate) const OLD_CONFIGURED: &str = "configured";
 
 /// The rows that must be on the disk before the event is applied.
 #[must_use]
@@ -127,6 +129,8 @@ fn kind(event: &Event) -> &'static str {
         Event::Resumed { .. } => "resumed",
         Event::Maintenance { .. } => "maintenance",
         Event::Gone { .. } => "gone",
+        Event::Listed { .. } => "listed",
+        Event::Removed { .. } => "removed",
         Event::Acknowledged { .. } => "acknowledged",
         Event::Suppressed { .. } => "suppressed",
         Event::Clock => "clock",
@@ -167,6 +171,7 @@ pub fn kind_words(notification: &Notification) -> &'static str {
         Kind::Repost => "the card again",
         Kind::Resolved => "new message: it is over",
         Kind::ResolvedLate => "new message: told late",
+        Kind::Data => "new message: data is missing or back",
         Kind::Digest(_) => "digest",
     }
 }

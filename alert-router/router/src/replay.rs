@@ -7,7 +7,7 @@ use tracing::error;
 use crate::journal::load::StoredEvent;
 use crate::journal::writer::Note;
 use crate::journal::{Entry, Loss, StoredState};
-use crate::journal_rows::{self, CONFIGURED};
+use crate::journal_rows::{self, CONFIGURED, OLD_CONFIGURED};
 
 /// The result of a replay.
 #[derive(Debug)]
@@ -35,7 +35,11 @@ impl Replay {
             None => {}
         }
         let may_be_old = checkpoint.is_none_or(Format1Event::may_follow);
-        let old = stored.events.iter().take_while(|row| may_be_old && row.kind != CONFIGURED).count();
+        let old = stored
+            .events
+            .iter()
+            .take_while(|row| may_be_old && ![CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str()))
+            .count();
         let (old, current) = stored.events.split_at(old);
         if !old.is_empty() {
             replay.engine.set_policy(Policy { inhibit_rules: Vec::new(), ..policy.clone() });
@@ -76,7 +80,11 @@ fn read(row: &StoredEvent) -> Option<Event> {
 }
 
 fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
-    Some(journal_rows::apply(engine, row.seq, Timestamp(row.at_ms), &read(row)?))
+    let rows = journal_rows::apply(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
+    if row.kind == OLD_CONFIGURED {
+        engine.believe_every_end();
+    }
+    Some(rows)
 }
 
 fn apply_format_1(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::decision::DecisionKind;
 use crate::describe;
 use crate::names::AlertKey;
+use crate::state::certainty::Ending;
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -70,9 +71,8 @@ impl Changes {
             .any(|change| self.alerts.contains_key(change))
     }
 
-    /// Adds the changes to the timeline. Up to two alerts are named, more are counted.
+    /// Adds the changes to the timeline.
     pub(super) fn add_to_timeline(&self, group: &mut Group, at: Timestamp, max_entries: usize) {
-        const MAX_NAMED: usize = 2;
         let suffixes = [
             (Change::Fired, ""),
             (Change::Refired, " again"),
@@ -80,17 +80,26 @@ impl Changes {
             (Change::Gone, " over (its end was never reported)"),
         ];
         for (change, suffix) in suffixes {
-            let Some(keys) = self.alerts.get(&change) else { continue };
-            if keys.len() > MAX_NAMED {
-                let suffix = if suffix.is_empty() { " began" } else { suffix };
-                group.add_to_timeline(at, &format!("{} alerts{suffix}", keys.len()), max_entries);
-                continue;
-            }
-            for key in keys {
-                let alert = group.alerts.iter().find(|known| known.key == *key);
-                let text = alert.map(describe::short_text).unwrap_or_default();
-                group.add_to_timeline(at, &format!("{text}{suffix}"), max_entries);
+            if let Some(keys) = self.alerts.get(&change) {
+                add_to_timeline(group, keys, suffix, at, max_entries);
             }
         }
+    }
+}
+
+/// Adds what happened to some alerts to the timeline. Up to two alerts are named, more are counted.
+pub(super) fn add_to_timeline(group: &mut Group, keys: &[AlertKey], suffix: &str, at: Timestamp, max_entries: usize) {
+    const MAX_NAMED: usize = 2;
+    if keys.len() > MAX_NAMED {
+        let suffix = if suffix.is_empty() { " began" } else { suffix };
+        return group.add_to_timeline(at, &format!("{} alerts{suffix}", keys.len()), max_entries);
+    }
+    for key in keys {
+        let Some(alert) = group.alerts.iter().find(|known| known.key == *key) else { continue };
+        let text = match alert.ending() {
+            Ending::Recovered => format!("{}{suffix}", describe::short_text(alert)),
+            ending => format!("{} ({})", describe::short_text(alert), ending.word()),
+        };
+        group.add_to_timeline(at, &text, max_entries);
     }
 }

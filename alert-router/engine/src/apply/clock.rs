@@ -20,6 +20,10 @@ impl State {
     pub(crate) fn tick(&mut self, context: &mut Context<'_>) {
         let (at, policy) = (context.at, context.policy);
         self.report_silent_senders(context);
+        self.end_maintenance(context, |_, until| until <= at);
+        let due = self.index.reviews.iter().take_while(|(review_at, _)| *review_at <= at);
+        let due: Vec<GroupId> = due.map(|(_, id)| id.clone()).collect();
+        self.review(context, &due);
         for id in self.expired(&self.index.closed_unsent, policy.give_up_after, at) {
             self.give_up(context, &id);
         }
@@ -46,6 +50,8 @@ impl State {
             first_expiry(&self.index.closed_unsent, policy.give_up_after),
             first_expiry(&self.index.firing, policy.forget_after),
             first_expiry(&self.index.finished, KEEP_FINISHED),
+            self.index.reviews.first().map(|(review_at, _)| *review_at),
+            self.maintenance.values().min().copied(),
         ];
         silences.map(|timeout| timeout.expires_at).chain(groups.into_iter().flatten()).min()
     }
@@ -97,7 +103,9 @@ impl State {
             let alerts = group.unsent_alerts(sent_revision);
             context.log.record(DecisionKind::DeadLetter, reason).group(id).target(target).alerts(alerts);
             let (revision, severity, open) = (group.revision, group.severity(), group.open);
+            let is_unknown = group.unknown_since().is_some();
             let delivery = group.delivery_state_mut(target);
+            delivery.shows_unknown = is_unknown;
             delivery.sent_revision = revision;
             delivery.announced_revision = revision;
             delivery.end_sent = !open;
@@ -117,6 +125,7 @@ impl State {
         for sender in self.senders.values_mut() {
             shift(&mut sender.last_webhook_at);
             sender.watchdogs.iter_mut().for_each(shift);
+            sender.heartbeats.iter_mut().for_each(|heartbeat| heartbeat.shift(by_ms));
         }
         self.maintenance.values_mut().for_each(shift);
         self.target_states.values_mut().for_each(|target_state| target_state.shift(by_ms));
@@ -146,16 +155,18 @@ impl Group {
         [&mut self.opened_at, &mut self.changed_at, &mut self.last_webhook_at].into_iter().for_each(shift);
         let optional =
             [&mut self.closed_at, &mut self.reminded_at, &mut self.maintenance_until, &mut self.acknowledged_at];
-        optional.into_iter().flatten().for_each(shift);
+        optional.into_iter().chain([&mut self.review_at]).flatten().for_each(shift);
         self.timeline.iter_mut().for_each(|entry| shift(&mut entry.at));
         for alert in &mut self.alerts {
             shift(&mut alert.received_at);
             shift(&mut alert.changed_at);
             alert.held_until.iter_mut().for_each(shift);
             alert.inhibition.shift(by_ms);
+            let doubt = alert.certainty.as_mut().and_then(|certainty| certainty.doubt.as_mut());
+            doubt.into_iter().for_each(|doubt| shift(&mut doubt.noticed_at));
         }
         for delivery in self.delivery_states.values_mut() {
-            delivery.sent_at.iter_mut().for_each(shift);
+            delivery.sent_at.iter_mut().chain(&mut delivery.data_sent_at).for_each(shift);
             shift(&mut delivery.failures.not_before);
             delivery.failures.last_failed_at.iter_mut().for_each(shift);
             if let Some(message) = &mut delivery.main_message {

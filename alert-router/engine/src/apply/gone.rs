@@ -1,4 +1,4 @@
-//! Ends alerts that their sender no longer has.
+//! Alerts that the API of their sender no longer lists, or lists again.
 
 use std::collections::BTreeSet;
 
@@ -9,10 +9,21 @@ use crate::state::{Group, State, TrackedAlert};
 use crate::webhook::{Alert, Status, Webhook};
 
 impl State {
-    /// Processes the webhooks that the sender should have sent when these alerts ended.
+    /// These alerts are lost. If neither evidence nor a Watchdog alert can say more, they have ended, and the webhooks are processed that
+    /// the sender should have sent.
     pub(super) fn end_gone(&mut self, context: &mut Context<'_>, source: &str, gone: &[AlertKey]) {
         let gone: BTreeSet<&AlertKey> = gone.iter().collect();
-        let is_gone = |alert: &TrackedAlert| gone.contains(&alert.key);
+        let (at, heartbeats, knows_unknown) = (context.at, self.heartbeats(context, source), self.knows_unknown);
+        let is_lost = |alert: &TrackedAlert| {
+            knows_unknown && gone.contains(&alert.key) && (alert.evidence_id().is_some() || heartbeats.watch(alert))
+        };
+        let ids = self.groups_with(source, is_lost);
+        self.judge(context, &ids, |alert, doubts| {
+            if is_lost(alert) {
+                doubts.lose(alert, at, at);
+            }
+        });
+        let is_gone = |alert: &TrackedAlert| gone.contains(&alert.key) && !is_lost(alert);
         let is_affected = |group: &Group| group.open && group.source == source && group.firing().any(is_gone);
         let affected = self.groups.iter().filter(|(_, group)| is_affected(group));
         let affected: Vec<(GroupId, Webhook)> =
@@ -20,8 +31,20 @@ impl State {
         for (id, webhook) in affected {
             let Some(delivery) = self.groups.get(&id).map(|group| group.delivery.clone()) else { continue };
             let received = ReceivedWebhook { source, delivery: &delivery, webhook: &webhook, is_inferred: true };
-            self.update_alerts(context, &received, &webhook.alerts.iter().collect::<Vec<_>>(), &id);
+            self.update_alerts(context, &received, &webhook.alerts.iter().collect::<Vec<_>>(), &[], &id);
         }
+    }
+
+    /// These alerts are no longer lost.
+    pub(super) fn find_lost(&mut self, context: &mut Context<'_>, source: &str, listed: &[AlertKey]) {
+        let listed: BTreeSet<&AlertKey> = listed.iter().collect();
+        let is_found = |alert: &TrackedAlert| alert.is_lost() && listed.contains(&alert.key);
+        let ids = self.groups_with(source, is_found);
+        self.judge(context, &ids, |alert, doubts| {
+            if is_found(alert) {
+                doubts.clear(alert);
+            }
+        });
     }
 }
 

@@ -1,9 +1,11 @@
 //! Updates a group with the alerts of a webhook, and routes them to targets.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Context;
 use super::changes::{Change, Changes};
+use super::doubt::Doubts;
+use super::evidence::Reading;
 use super::merge::{self, Effect, Lookup, Merge};
 use super::webhook::ReceivedWebhook;
 use crate::decision::DecisionKind;
@@ -22,16 +24,20 @@ pub(super) struct GroupUpdate<'a, 'c> {
     pub(super) id: &'a GroupId,
     /// When the engine was first started.
     pub(super) first_event_at: Timestamp,
+    /// What the alerts prove.
+    pub(super) readings: &'a [Reading<'a>],
 }
 
 impl GroupUpdate<'_, '_> {
     pub(super) fn run(mut self, group: &mut Group, alerts: &[&Alert], is_finished: bool) {
         let mut changes = Changes { opened: self.open_if_firing(group, alerts, is_finished), ..Changes::default() };
         self.merge(group, alerts, &mut changes);
+        let doubts = self.record_readings(group);
         // Only now, because `merge` needs the time of the end to recognise late copies.
         group.closed_at = group.closed_at.filter(|_| !group.open);
         group.alerts.shrink_to_fit();
         self.record_changes(group, &changes);
+        doubts.record(self.context, self.id, group);
         self.update_details(group, &changes);
         retry_at_once_if_critical(group);
         group.add_targets(alerts.iter().map(|alert| &alert.labels), self.context.policy);
@@ -40,7 +46,8 @@ impl GroupUpdate<'_, '_> {
             decision.alerts(merge::keys(alerts.iter().copied()));
         }
         self.close_if_resolved(group, &changes);
-        self.log_changes(group, changes);
+        self.log_changes(group, changes, &doubts);
+        group.record_unknown(self.context, self.id);
         group.remind_if_due(self.context, self.id, &self.received.webhook.notification_reason);
     }
 
@@ -121,6 +128,20 @@ impl GroupUpdate<'_, '_> {
         changes.set_dropped(merge.finish(group, self.context.policy.bounds.alerts));
     }
 
+    /// Stores how sure the state of each merged alert is.
+    fn record_readings(&self, group: &mut Group) -> Doubts {
+        let readings: BTreeMap<AlertKey, &Reading<'_>> =
+            self.readings.iter().map(|reading| (alert_key(&reading.merged), reading)).collect();
+        let mut doubts = Doubts::default();
+        for alert in &mut group.alerts {
+            let is_merged = |reading: &&&Reading<'_>| (reading.merged.status == Status::Firing) == alert.firing;
+            if let Some(reading) = readings.get(&alert.key).filter(is_merged) {
+                reading.record(alert, &mut doubts, self.context.at);
+            }
+        }
+        doubts
+    }
+
     /// Counts the alerts that are missing, and raises the revision if anything changed.
     fn record_changes(&self, group: &mut Group, changes: &Changes) {
         let (at, webhook) = (self.context.at, self.received.webhook);
@@ -166,15 +187,12 @@ impl GroupUpdate<'_, '_> {
         }
         let firing = group.firing().count();
         if firing == 0 && group.truncated_alerts == 0 && !changes.dropped_firing {
-            (group.open, group.stale) = (false, false);
-            group.closed_at = Some(self.context.at);
             // The end counts as a change even if no alert changed, because the last webhook may have been truncated.
             if !changes.alert_state() {
                 group.record_state_change(self.context.at);
             }
-            let reason = "every alert of the group has ended";
-            self.context.log.record(DecisionKind::Closed, reason).group(self.id).alerts([]);
-        } else if self.received.webhook.status == Status::Resolved {
+            group.close(self.context, self.id);
+        } else if self.received.webhook.status == Status::Resolved && !group.firing().any(TrackedAlert::is_lost) {
             let but = match group.truncated_alerts {
                 0 => format!("the end of {firing} alerts was never received"),
                 truncated => format!("the webhook leaves {truncated} alerts out"),
@@ -184,13 +202,13 @@ impl GroupUpdate<'_, '_> {
         }
     }
 
-    fn log_changes(&mut self, group: &Group, changes: Changes) {
+    fn log_changes(&mut self, group: &Group, changes: Changes, doubts: &Doubts) {
         let log = &mut self.context.log;
         if changes.opened {
             let reason = format!("episode {} begins: {}", group.episode, group.subject);
             log.record(DecisionKind::Opened, reason).group(self.id).alerts([]);
         }
-        if changes.alerts.is_empty() {
+        if changes.alerts.is_empty() && doubts.is_empty() {
             let reason = if changes.texts { "only annotations or values changed" } else { "nothing changed" };
             log.record(DecisionKind::Duplicate, reason).group(self.id).alerts([]);
         }

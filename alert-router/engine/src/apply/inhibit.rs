@@ -57,20 +57,54 @@ impl State {
 
     /// Decides about the alerts that are affected by a change of a group. Those that fired before it have at most this revision.
     pub(super) fn update_inhibitions(&mut self, context: &mut Context<'_>, id: &GroupId, revision: u64) {
-        let Some(group) = self.groups.get(id) else { return };
+        self.decide_about(context, [id], revision);
+    }
+
+    /// The same for several groups that changed at once, and in which no alert began to fire.
+    pub(super) fn update_inhibitions_together(&mut self, context: &mut Context<'_>, ids: &[GroupId]) {
+        self.decide_about(context, ids, u64::MAX);
+    }
+
+    /// Decides anew about the alerts that those of a group inhibit, because its own message is held back.
+    pub(super) fn review_inhibited_by(&mut self, context: &mut Context<'_>, id: &GroupId) {
+        let affected = self.inhibitions.inhibited_by(id).chain(self.inhibitions.inhibited(id)).cloned().collect();
+        self.inhibit(context, affected, BTreeSet::new());
+    }
+
+    fn decide_about<'a>(
+        &mut self,
+        context: &mut Context<'_>,
+        ids: impl IntoIterator<Item = &'a GroupId>,
+        revision: u64,
+    ) {
         let (mut affected, mut changed_lists) = (BTreeSet::new(), BTreeSet::new());
+        for id in ids {
+            self.find_affected(context.policy, id, revision, &mut affected, &mut changed_lists);
+        }
+        if !affected.is_empty() || !changed_lists.is_empty() {
+            self.inhibit(context, affected, changed_lists);
+        }
+    }
+
+    fn find_affected(
+        &mut self,
+        policy: &Policy,
+        id: &GroupId,
+        revision: u64,
+        affected: &mut BTreeSet<AlertRef>,
+        changed_lists: &mut BTreeSet<GroupId>,
+    ) {
+        let Some(group) = self.groups.get(id) else { return };
         for ended in self.inhibitions.ended(id, group) {
             changed_lists.extend(self.inhibitions.listed_in(&ended).filter(|list| *list != id).cloned());
             affected.extend(self.inhibitions.remove(&ended));
         }
         affected.extend(self.inhibitions.update_absent(id, group));
+        affected.extend(self.inhibitions.update_doubts(id, group));
         affected.extend(self.inhibitions.inhibited(id).cloned());
-        for began in self.inhibitions.add(id, group, &context.policy.inhibit_rules, revision) {
+        for began in self.inhibitions.add(id, group, &policy.inhibit_rules, revision) {
             affected.extend(self.inhibitions.free_targets(&began).cloned());
             affected.extend(self.inhibitions.is_target(&began).then_some(began));
-        }
-        if !affected.is_empty() || !changed_lists.is_empty() {
-            self.inhibit(context, affected, changed_lists);
         }
     }
 
@@ -112,7 +146,12 @@ impl State {
         };
         let is_reported = |source: &&AlertRef| {
             self.groups.get(&source.group).is_some_and(|group| at.since(group.last_webhook_at) < MAX_SILENCE)
+                || self.inhibitions.is_in_doubt_under(alert, source)
         };
+        let held_until =
+            |alert: &AlertRef| self.groups.get(&alert.group)?.maintenance_until.filter(|until| *until > at);
+        let would_delay =
+            |source: &AlertRef| self.inhibitions.is_critical(alert) && held_until(source) > held_until(alert);
         let would_hide = |source: &AlertRef| {
             let is_muted = |group: &Group| group.is_acknowledged() || group.suppression.is_some();
             let is_later = alert.key.starts_at.since(source.key.starts_at) > LATER;
@@ -123,7 +162,7 @@ impl State {
             .sources(alert)
             .take(MAX_TRIED)
             .filter(is_reported)
-            .filter(|source| !would_hide(source))
+            .filter(|source| !would_hide(source) && !would_delay(source))
             .find(is_sent_to_all)
             .cloned()
     }

@@ -1,45 +1,72 @@
-//! Holds the messages about a host while a person works on it.
+//! Holds the messages about a host while a person works on it, and says so.
 
 use super::Context;
 use crate::decision::DecisionKind;
+use crate::describe;
 use crate::names::GroupId;
-use crate::state::{Group, State};
+use crate::state::{Group, State, TrackedAlert};
 use crate::text::day_and_time;
 use crate::time::Timestamp;
 
 /// The most hosts that are stored, because anyone with the token can invent names. Beyond it, the one that ends first is dropped.
 const MAX_HOSTS: usize = 256;
+/// No planned work explains this alert.
+const NEVER_HELD: &str = "QuorumLost";
 
 impl State {
     /// Begins, changes or ends the maintenance of a host.
     pub(super) fn maintain(&mut self, context: &mut Context<'_>, host: &str, until: Timestamp) {
         let at = context.at;
-        self.maintenance.retain(|name, until| *until > at && name != host);
-        if self.maintenance.len() >= MAX_HOSTS {
+        self.end_maintenance(context, |name, known| known <= at || (until <= at && is_same(name, host)));
+        if self.maintenance.len() >= MAX_HOSTS && !self.maintenance.contains_key(host) {
             let ends_first = self.maintenance.iter().min_by_key(|(_, until)| **until).map(|(name, _)| name.clone());
-            self.maintenance.retain(|name, _| Some(name) != ends_first.as_ref());
-        }
-        if until > at {
-            self.maintenance.insert(host.to_owned(), until);
+            self.end_maintenance(context, |name, _| Some(name) == ends_first.as_deref());
         }
         let reason = if until > at {
+            self.maintenance.insert(host.to_owned(), until);
+            self.announce_maintenance(context, host, Some(until));
             format!("{host} is under maintenance until {}", day_and_time(until, at, &context.policy.zone))
         } else {
             format!("the maintenance of {host} has ended")
         };
         context.log.record(DecisionKind::Maintenance, reason).alerts([]);
-        let is_affected = |group: &Group| group.open && group.host().is_some_and(|name| is_same(&name, host));
-        let affected = self.groups.iter().filter(|(_, group)| is_affected(group)).map(|(id, _)| id.clone());
-        for id in affected.collect::<Vec<GroupId>>() {
-            self.update_group(context.policy, &id, |group| group.maintenance_until = Some(until));
+        let changed = self.groups.iter().filter(|(_, group)| group.open).filter_map(|(id, group)| {
+            let until = self.maintenance_until(group, at);
+            (until != group.maintenance_until).then(|| (id.clone(), until))
+        });
+        for (id, until) in changed.collect::<Vec<(GroupId, Option<Timestamp>)>>() {
+            self.update_group(context.policy, &id, |group| group.maintenance_until = until);
+            self.review_inhibited_by(context, &id);
         }
     }
 
-    /// Until when a person works on the host of a group.
+    /// Forgets the maintenance of some hosts, and ends their notices.
+    pub(super) fn end_maintenance(&mut self, context: &mut Context<'_>, is_over: impl Fn(&str, Timestamp) -> bool) {
+        let over = self.maintenance.iter().filter(|(name, until)| is_over(name, **until));
+        for host in over.map(|(name, _)| name.clone()).collect::<Vec<String>>() {
+            self.maintenance.remove(&host);
+            self.announce_maintenance(context, &host, None);
+        }
+    }
+
+    /// Until when a person works on all hosts that a group is about. If that no longer holds, until now.
     pub(super) fn maintenance_until(&self, group: &Group, at: Timestamp) -> Option<Timestamp> {
-        let host = group.host()?;
-        let (_, until) = self.maintenance.iter().find(|(name, _)| is_same(name, &host))?;
-        Some(*until).filter(|until| *until > at)
+        let of_host = |host: String| {
+            let named = self.maintenance.iter().filter(|(name, until)| **until > at && is_same(name, &host));
+            named.map(|(_, until)| *until).max()
+        };
+        let of_alert = |alert: &TrackedAlert| hosts(alert).into_iter().map(of_host).min().flatten();
+        let until = if self.maintenance.is_empty() { None } else { group.firing().map(of_alert).min().flatten() };
+        until.or(group.maintenance_until.map(|until| until.min(at)))
+    }
+}
+
+/// The hosts whose absence explains an alert: those in its annotation `nodes`, or else its own.
+fn hosts(alert: &TrackedAlert) -> Vec<String> {
+    match alert.annotations.get("nodes") {
+        _ if alert.labels.get("alertname") == Some(NEVER_HELD) => Vec::new(),
+        Some(nodes) => nodes.split_whitespace().map(str::to_owned).collect(),
+        None => Vec::from_iter(describe::host(&alert.labels)),
     }
 }
 

@@ -205,7 +205,7 @@ pub(super) fn effect(
 /// webhook is not `complete`, nothing is known about them.
 pub(super) fn mark_absent(group: &mut Group, webhook_alerts: &[AlertKey], complete: bool) {
     let present: BTreeSet<&str> = webhook_alerts.iter().map(|key| key.fingerprint.as_str()).collect();
-    for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
+    for alert in group.alerts.iter_mut().filter(|alert| alert.firing && !alert.is_lost()) {
         let is_present = present.contains(alert.key.fingerprint.as_str());
         alert.absent = !is_present && (complete || alert.absent);
     }

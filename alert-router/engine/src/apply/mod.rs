@@ -3,11 +3,14 @@
 //! [`apply`] hands each kind of event to its file. The other files help them: `group_update` applies a webhook to its group,
 //! `merge` merges one of its alerts,
 //! `changes` collects what a webhook changed, `inhibit` decides which alerts another one explains, `own_alerts` makes the router's own
-//! alerts, `reminder` decides about reminders, and `table` keeps the index of the groups.
+//! alerts, `reminder` decides about reminders, and `table` keeps the index of the groups. `evidence` reads a webhook for what it proves,
+//! `unknown` decides about alerts without fresh data, and `doubt` records both.
 
 mod acknowledge;
 mod changes;
 mod clock;
+mod doubt;
+mod evidence;
 pub(crate) mod format_1;
 mod gone;
 mod group_update;
@@ -18,6 +21,7 @@ mod outcome;
 mod own_alerts;
 mod reminder;
 mod table;
+mod unknown;
 mod webhook;
 
 use crate::decision::{Decision, DecisionKind, DecisionLog};
@@ -43,6 +47,7 @@ pub(crate) fn apply(state: &mut State, policy: &Policy, at: Timestamp, event: &E
     let mut log = DecisionLog::default();
     let context = &mut Context { at, policy, log: &mut log };
     state.first_event_at.get_or_insert(at);
+    state.last_event_at = at;
     match event {
         Event::Received { source, delivery, webhook } => {
             state.receive(context, &ReceivedWebhook { source, delivery, webhook, is_inferred: false });
@@ -57,6 +62,8 @@ pub(crate) fn apply(state: &mut State, policy: &Policy, at: Timestamp, event: &E
         Event::Resumed { target } => state.resume(context, target),
         Event::Maintenance { host, until } => state.maintain(context, host, *until),
         Event::Gone { source, alerts } => state.end_gone(context, source, alerts),
+        Event::Listed { source, alerts } => state.find_lost(context, source, alerts),
+        Event::Removed { group } => state.remove_unknown(context, group),
         Event::Acknowledged { group } => state.acknowledge(context, group),
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
         Event::Clock => state.tick(context),
@@ -69,7 +76,7 @@ impl State {
     /// again.
     pub(crate) fn configured(&mut self, context: &mut Context<'_>, targets: &[TargetName], senders: &[String]) {
         let (at, policy) = (context.at, context.policy);
-        self.started_at = at;
+        (self.started_at, self.knows_unknown) = (at, true);
         for target in targets {
             let target_state = self.target_states.entry(target.clone()).or_insert_with(|| {
                 context.log.record(DecisionKind::TargetResumed, "new in the configuration").target(target).alerts([]);

@@ -255,6 +255,11 @@ impl Group {
         let shows_end = !open && notified.revision >= self.state_revision;
         let delivery = self.delivery_state_mut(&notification.attempt.target);
         delivery.failures = Failures::default();
+        delivery.shows_unknown = notified.unknown;
+        if notification.is_about_data() {
+            delivery.data_sent_at = Some(at);
+            return;
+        }
         if notification.is_complete() {
             delivery.sent_revision = delivery.sent_revision.max(notified.revision);
         }
@@ -288,6 +293,11 @@ impl Group {
 }
 
 impl Notification {
+    /// Whether it only says that data is missing or back. That announces no alert, and does not postpone a reminder.
+    fn is_about_data(&self) -> bool {
+        self.kind == Kind::Data || (self.kind == Kind::Digest(Digest::Changes) && !self.can.edit)
+    }
+
     /// Whether it contains every alert of its groups. A short message names only the new ones.
     fn is_complete(&self) -> bool {
         !self.can.edit

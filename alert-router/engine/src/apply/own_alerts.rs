@@ -6,8 +6,9 @@ use super::webhook::ReceivedWebhook;
 use crate::decision::DecisionKind;
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
+use crate::state::causes::SILENT;
 use crate::state::{OWN_SOURCE, SenderState, State};
-use crate::text::duration;
+use crate::text::{day_and_time, duration};
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Status, Webhook};
 
@@ -60,7 +61,7 @@ fn sender_silent(sender: &str, since: Timestamp, at: Timestamp) -> OwnAlert<'sta
     OwnAlert {
         name: "SenderSilent",
         severity: Severity::Critical,
-        about: format!("silent/{sender}"),
+        about: format!("{SILENT}{sender}"),
         summary: format!(
             "{sender}: silent for {}, alerts may be missing. Check that Prometheus and Alertmanager run",
             duration(at.since(since))
@@ -107,6 +108,18 @@ fn target_stopped<'a>(target: &TargetName, reason: &'a str) -> OwnAlert<'a> {
     }
 }
 
+fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
+    OwnAlert {
+        name: "Maintenance",
+        severity: Severity::Info,
+        about: format!("maintenance/{host}"),
+        summary: format!("{host}: maintenance until {until}, its alerts are held back"),
+        action: format!("If nobody works on it, end this with `gjallarhorn-router maintenance {host} 0s`"),
+        resolved: format!("{host}: maintenance ended"),
+        description: None,
+    }
+}
+
 impl State {
     /// Processes an own alert as if it had arrived in a webhook. The end of one that does not fire is ignored.
     fn receive_own_alert(&mut self, context: &mut Context<'_>, own_alert: &OwnAlert<'_>, status: Status) {
@@ -129,6 +142,15 @@ impl State {
         self.receive_alerts(context, &received, &webhook.alerts.iter().collect::<Vec<_>>());
     }
 
+    /// Says until when a host is under maintenance, or with `None` that it no longer is.
+    pub(super) fn announce_maintenance(&mut self, context: &mut Context<'_>, host: &str, until: Option<Timestamp>) {
+        if self.knows_unknown {
+            let time = day_and_time(until.unwrap_or(context.at), context.at, &context.policy.zone);
+            let status = if until.is_some() { Status::Firing } else { Status::Resolved };
+            self.receive_own_alert(context, &maintenance(host, &time), status);
+        }
+    }
+
     /// Reports the senders that have been silent for too long.
     pub(super) fn report_silent_senders(&mut self, context: &mut Context<'_>) {
         let (mut silent, started_at) = (Vec::new(), self.started_at);
@@ -149,6 +171,7 @@ impl State {
         let reason = format!("the last webhook of {name} arrived {} ago", duration(context.at.since(since)));
         context.log.record(DecisionKind::SenderSilent, reason);
         self.receive_own_alert(context, &sender_silent(name, since, context.at), Status::Firing);
+        self.doubt_silent_sender(context, name, since);
     }
 
     /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is expected, arrive again.
@@ -159,6 +182,7 @@ impl State {
             sender.silent = false;
             context.log.record(DecisionKind::SenderBack, format!("webhooks of {name} arrive again"));
             self.receive_own_alert(context, &sender_silent(name, context.at, context.at), Status::Resolved);
+            self.trust_sender(context, name);
         }
     }
 

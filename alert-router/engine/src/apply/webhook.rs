@@ -4,12 +4,15 @@ use std::collections::BTreeSet;
 
 use super::Context;
 use super::changes::Change;
+use super::evidence::{Reader, Reading};
 use super::group_update::GroupUpdate;
 use super::merge::{self};
 use crate::decision::DecisionKind;
-use crate::names::{DeliveryId, GroupId, hash};
+use crate::names::{AlertKey, DeliveryId, GroupId, hash};
 use crate::policy::{Policy, Severity};
+use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, State};
+use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
 /// The alert that always fires, to show that alerts are delivered.
@@ -38,6 +41,9 @@ impl State {
         let is_named = |alert: &Alert, name| alert.labels.get("alertname").is_some_and(|alertname| alertname == name);
         let (watchdogs, mut alerts): (Vec<_>, Vec<_>) =
             received.webhook.alerts.iter().partition(|alert| is_named(alert, WATCHDOG));
+        for watchdog in &watchdogs {
+            self.read_watchdog(context, received.source, watchdog);
+        }
         if watchdogs.iter().any(|alert| alert.status == Status::Firing) {
             self.record_watchdog(context, received.source);
         }
@@ -60,6 +66,13 @@ impl State {
     ) {
         let id = self.find_group(context, received, alerts);
         let first_event_at = self.first_event_at.unwrap_or(context.at);
+        let readings = if self.knows_unknown { self.read(context, received.source, alerts, &id) } else { Vec::new() };
+        if self.knows_unknown && readings.is_empty() {
+            let decision = context.log.record(DecisionKind::Ignored, "the alert has ended here already").group(&id);
+            return decision.alerts(merge::keys(alerts.iter().copied()));
+        }
+        let merged: Vec<&Alert> = readings.iter().map(|reading| reading.merged.as_ref()).collect();
+        let alerts = if self.knows_unknown { &merged } else { alerts };
         if !self.groups.contains_key(&id) {
             let ended_before_start =
                 |alert: &&Alert| alert.status == Status::Resolved && alert.starts_at < first_event_at;
@@ -70,7 +83,27 @@ impl State {
             }
             self.make_room(context.policy);
         }
-        self.update_alerts(context, received, alerts, &id);
+        self.update_alerts(context, received, alerts, &readings, &id);
+    }
+
+    /// Reads what the alerts of a webhook prove. Those that are known to be over are left out.
+    fn read<'a>(
+        &mut self,
+        context: &Context<'_>,
+        source: &str,
+        alerts: &[&'a Alert],
+        id: &GroupId,
+    ) -> Vec<Reading<'a>> {
+        let heartbeats = self.heartbeats(context, source);
+        let reader =
+            Reader::new(self.groups.get(id), &heartbeats, self.first_event_at.unwrap_or(context.at), context.at);
+        let ended = self.senders.get(source).map(|sender| &sender.ended);
+        let readings: Vec<Reading<'a>> = alerts.iter().filter_map(|alert| reader.read(alert, ended)).collect();
+        if let Some(sender) = self.senders.get_mut(source) {
+            let firing = readings.iter().filter(|reading| reading.merged.status == Status::Firing);
+            firing.for_each(|reading| sender.ended.forget(&reading.merged.fingerprint));
+        }
+        readings
     }
 
     /// Updates a group, which may be new, with the alerts of a webhook.
@@ -79,6 +112,7 @@ impl State {
         context: &mut Context<'_>,
         received: &ReceivedWebhook<'_>,
         alerts: &[&Alert],
+        readings: &[Reading<'_>],
         id: &GroupId,
     ) {
         let first_event_at = self.first_event_at.unwrap_or(context.at);
@@ -87,15 +121,30 @@ impl State {
         let at = context.at;
         // A group that was not open has no alert that inhibits others.
         let revision_before = if group.open { group.revision } else { 0 };
-        GroupUpdate { context, received, id, first_event_at }.run(&mut group, alerts, is_finished);
+        let (unknown_before, held_before) = (group.unknown().count(), group.maintenance_until);
+        GroupUpdate { context, received, id, first_event_at, readings }.run(&mut group, alerts, is_finished);
+        let ended = readings.iter().filter(|reading| reading.merged.status == Status::Resolved);
+        let ended: Vec<AlertKey> = ended.map(|reading| alert_key(&reading.merged)).collect();
+        self.record_ends(&group, &ended.iter().collect());
         if group.open {
             group.maintenance_until = self.maintenance_until(&group, at);
         }
         if group.firing().any(|alert| alert.severity == Severity::Critical && alert.fired_revision > revision_before) {
             self.retry_stopped_targets(&group, at);
         }
+        let needs_review = group.review_at.is_some() || group.firing().any(|alert| alert.doubt().is_some());
+        let (unknown, held) = (group.unknown().count(), group.maintenance_until);
         self.put_back(context.policy, id.clone(), group);
         self.update_inhibitions(context, id, revision_before);
+        if held > held_before {
+            self.review_inhibited_by(context, id);
+        }
+        if unknown != unknown_before {
+            self.update_causes(context, std::slice::from_ref(id));
+        }
+        if needs_review {
+            self.review(context, std::slice::from_ref(id));
+        }
     }
 
     /// Whether the group of a webhook is known, or there is room for a new one.
@@ -142,6 +191,15 @@ impl State {
     fn record_receiver(&mut self, received: &ReceivedWebhook<'_>) {
         if let Some(sender) = self.senders.get_mut(received.source) {
             sender.record_receiver(&received.webhook.receiver);
+        }
+    }
+
+    /// Records whether the Prometheus of a Watchdog alert runs, and applies what that says about other alerts.
+    fn read_watchdog(&mut self, context: &mut Context<'_>, source: &str, watchdog: &Alert) {
+        let Some(sender) = self.senders.get_mut(source) else { return };
+        let report = Report::of(watchdog);
+        if let Some(heartbeat) = sender.record_heartbeat(watchdog, report.as_ref(), context.policy, context.at) {
+            self.apply_report(context, source, &heartbeat, report.as_ref());
         }
     }
 

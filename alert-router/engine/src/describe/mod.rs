@@ -17,9 +17,12 @@ use std::collections::BTreeSet;
 
 pub(crate) use affected_object::{host, is_informative};
 pub(crate) use combined::distinct_lines;
-pub(crate) use summary::{action, description, full_text, resolved_text, short_text, summary_has_place};
+pub(crate) use summary::{
+    action, description, full_text, resolved_text, short_text, split_place, summary_has_place, without_advice,
+};
 use third_party::ThirdParty;
 
+use crate::names::hash_number;
 use crate::state::{Group, TrackedAlert};
 use crate::text::cut;
 
@@ -27,6 +30,17 @@ use crate::text::cut;
 pub(crate) const MAX_TEXT: usize = 107;
 /// The longest subject, in UTF-16 units.
 const MAX_SUBJECT: usize = 78;
+
+/// The external labels by which replicas of one Prometheus differ.
+pub(crate) const REPLICA_LABELS: [&str; 3] = ["replica", "prometheus_replica", "__replica__"];
+
+/// A number that an alert shares with the same alert of another replica of Prometheus; `None` if it has no such label. The text counts,
+/// because `replica` may also name the thing that is broken.
+pub(crate) fn replica_id(alert: &TrackedAlert) -> Option<u64> {
+    alert.labels.iter().find(|(name, _)| REPLICA_LABELS.contains(name))?;
+    let others = alert.labels.iter().filter(|(name, _)| !REPLICA_LABELS.contains(name));
+    Some(hash_number(others.flat_map(|(name, value)| [name, value]).chain([short_text(alert).as_str()])))
+}
 
 /// Describes a group in one line: its firing alerts, or all alerts if none fires.
 pub(crate) fn group_text(group: &Group) -> String {
@@ -61,21 +75,25 @@ pub(crate) fn subject(group: &Group) -> String {
 
 /// How many alerts a group has. An alert that fired several times counts once.
 pub(crate) fn alert_count(group: &Group) -> usize {
-    group.alerts.iter().map(|alert| &alert.key.fingerprint).collect::<BTreeSet<_>>().len()
+    group.alerts.iter().map(|alert| replica_id(alert).ok_or(&alert.key.fingerprint)).collect::<BTreeSet<_>>().len()
 }
 
-/// The firing alerts, or all if none fires. Of these the ones that no other alert explains, or all if others explain every one.
+/// The firing alerts that are as unknown as the group, or all if none fires. Of these the ones that no other alert explains, or all if others explain every one.
 fn relevant_alerts(group: &Group) -> Vec<&TrackedAlert> {
-    let firing: Vec<&TrackedAlert> = group.firing().collect();
+    let is_unknown = group.unknown_since().is_some();
+    let firing: Vec<&TrackedAlert> =
+        group.firing().filter(|alert| !group.open || alert.is_unknown() == is_unknown).collect();
     let alerts = if firing.is_empty() { group.alerts.iter().collect() } else { firing };
     let uninhibited: Vec<&TrackedAlert> = alerts.iter().copied().filter(|alert| !alert.is_inhibited()).collect();
     if uninhibited.is_empty() { alerts } else { uninhibited }
 }
 
-/// Sorts by severity, then by start, and keeps one of several firings of the same alert.
+/// Sorts by severity, then by start, and keeps one of several firings or replicas of the same alert.
 fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
     alerts.sort_by_key(|&alert| (Reverse(alert.severity), alert.started_at(), &alert.key));
     let mut known = BTreeSet::new();
     alerts.retain(|alert| known.insert(&alert.key.fingerprint));
+    let mut replicas = BTreeSet::new();
+    alerts.retain(|alert| replica_id(alert).is_none_or(|id| replicas.insert(id)));
     alerts
 }

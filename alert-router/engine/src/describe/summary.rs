@@ -52,13 +52,18 @@ pub(crate) fn action(alert: &TrackedAlert) -> Option<String> {
 }
 
 /// Splits `odin: pool tank …` into the place and the rest. The place is empty if the text begins with a sentence.
-pub(super) fn split_place(text: &str) -> (&str, &str) {
+pub(crate) fn split_place(text: &str) -> (&str, &str) {
     match text.split_once(": ") {
         Some((place, rest)) if place.len() <= MAX_PLACE && !place.contains([',', '(', '"']) && !rest.is_empty() => {
             (place, rest)
         }
         _ => ("", text),
     }
+}
+
+/// The first sentence of a line. What follows is the first thing to do.
+pub(crate) fn without_advice(text: &str) -> &str {
+    text.split_once(". ").map_or(text, |(first, _)| first)
 }
 
 /// The text up to the first comma or full stop outside brackets.

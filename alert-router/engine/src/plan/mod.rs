@@ -136,11 +136,11 @@ fn fits(candidate: &Candidate<'_>, digest: Digest) -> bool {
         Digest::Storm => kind == Kind::Firing,
         Digest::AlreadyFiring => kind == Kind::Firing && candidate.pending.severity < Severity::Critical,
         Digest::Resolved => matches!(kind, Kind::Resolved | Kind::ResolvedLate),
-        Digest::Changes => kind == Kind::Repost,
+        Digest::Changes => matches!(kind, Kind::Repost | Kind::Data),
         Digest::Infos => candidate.is_info(),
         Digest::Held => candidate.pending.held && matches!(kind, Kind::Firing | Kind::ResolvedLate),
     };
-    same_kind && !candidate.pending.send_separately
+    same_kind && !candidate.pending.send_separately && !candidate.group.is_notice()
 }
 
 /// Limits of one digest, because its attachment must contain all alerts.
@@ -219,7 +219,8 @@ fn compose(
             .map(|unaccepted| unaccepted.reason.clone())
             .or(failure_reason)
             .or_else(|| target_state.failure_reason.clone()),
-        quiet: candidates.iter().all(|candidate| fallback::has_announced(candidate.group, target)),
+        quiet: first.group.is_notice()
+            || candidates.iter().all(|candidate| fallback::has_announced(candidate.group, target)),
         possibly_repeated: may_have_arrived || failures.iter().any(|failures| failures.possibly_repeated),
         seed,
     })
@@ -249,7 +250,8 @@ fn notified_group(candidate: &Candidate<'_>, kind: Kind, delivery: &DeliveryStat
         (false, _) => group.unsent_alerts(delivery.sent_revision),
     };
     let (id, severity) = (candidate.id.clone(), group.severity());
-    NotifiedGroup { group: id, episode: group.episode, revision: group.revision, severity, alerts, news }
+    let unknown = group.unknown_since().is_some();
+    NotifiedGroup { group: id, episode: group.episode, revision: group.revision, severity, alerts, news, unknown }
 }
 
 /// The firing alerts that were not announced by a new message yet.
@@ -272,6 +274,7 @@ fn seed(kind: Kind, first: &Candidate<'_>, delivery: &DeliveryState, target: &Ta
         }
         Kind::Reminder => group.reminder_revision,
         Kind::Resolved | Kind::Digest(Digest::Resolved) => group.state_revision,
+        Kind::Data | Kind::Digest(Digest::Changes) => delivery.data_sent_at.map_or(announced, |at| at.0.unsigned_abs()),
         _ => announced,
     };
     let [episode, revision] = [group.episode, revision].map(|number| number.to_string());

@@ -1,7 +1,9 @@
 //! What a target must still be sent about a group: the difference between the group and the target's delivery state.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::describe;
 use crate::names::TargetName;
 use crate::notification::{Digest, Kind};
 use crate::policy::{Capabilities, Policy, Severity, Target};
@@ -15,6 +17,9 @@ const EDIT_INTERVAL: Duration = Duration::from_secs(5);
 const SHORT_WAIT: Duration = Duration::from_secs(10);
 /// A message of this age is edited only if an alert began to fire or ended, because Discord limits such edits (error 30046).
 const OLD_MESSAGE: Duration = Duration::from_secs(3600);
+
+/// The shortest time between two messages that only say whether there is data.
+const DATA_INTERVAL: Duration = Duration::from_secs(15 * 60);
 
 /// A notification that must still be sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +70,7 @@ impl Pending {
     /// The priority. `open` says whether the group still fires.
     pub(crate) fn priority(&self, open: bool) -> Priority {
         match (self.kind, self.severity) {
+            (Kind::Firing | Kind::Joined, Severity::Info) => Priority::Low,
             (Kind::Firing | Kind::Escalated | Kind::Joined, Severity::Critical) => Priority::Critical,
             (Kind::Firing | Kind::Escalated | Kind::Joined, _) => Priority::Warning,
             (Kind::Resolved | Kind::ResolvedLate | Kind::Reminder, _) => Priority::Resolved,
@@ -85,7 +91,7 @@ pub(crate) fn pending(
     group.delivery_states.contains_key(target).then_some(())?;
     let nothing_sent = DeliveryState::default();
     let delivery = group.delivery_state(target).unwrap_or(&nothing_sent);
-    let hold = |pending| if silent { pending } else { hold(pending, group, policy) };
+    let hold = |pending| if silent || group.is_notice() { pending } else { hold(pending, group, policy) };
     let mut pending = match (delivery.sent_revision > 0, group.open) {
         // The message about the alert that explains it is enough, unless an earlier one may have arrived and needs an end.
         (false, open) if group.is_inhibited() && (open || delivery.unknown_seed.is_none()) => None,
@@ -127,10 +133,10 @@ fn retry_at(delivery: &DeliveryState, target_state: &TargetState) -> Timestamp {
 /// The group fires, and nothing was sent about it yet.
 fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> Option<Pending> {
     let severity = group.severity();
-    if severity == Severity::Info {
+    if severity == Severity::Info && !group.is_notice() {
         return Some(info_digest(group, policy));
     }
-    let fired_before_target = severity < Severity::Critical && group.started_at() < target_state.added_at;
+    let fired_before_target = severity == Severity::Warning && group.started_at() < target_state.added_at;
     let settled_at =
         if fired_before_target { target_state.added_at.after(policy.settle) } else { Timestamp::default() };
     let most_severe = group.uninhibited().filter(|alert| alert.severity == severity);
@@ -143,7 +149,7 @@ fn resolved_before_sent(group: &Group, policy: &Policy) -> Option<Pending> {
     if group.maintenance_until > group.closed_at {
         return None;
     }
-    if group.peak_severity == Severity::Info {
+    if group.peak_severity == Severity::Info && !group.is_notice() {
         return Some(info_digest(group, policy));
     }
     let pending = Pending::new(Kind::ResolvedLate, group.peak_severity, group.opened_at);
@@ -169,13 +175,15 @@ fn update(
     policy: &Policy,
     hold: impl Fn(Pending) -> Pending,
 ) -> Option<Pending> {
-    if group.severity() == Severity::Info && delivery.sent_severity <= Some(Severity::Info) {
+    if group.severity() == Severity::Info && delivery.sent_severity <= Some(Severity::Info) && !group.is_notice() {
         return new_infos(group, delivery, policy);
     }
-    let edit = can.edit.then(|| edit_or_repost(group, delivery)).flatten();
+    let edit = if can.edit { edit_or_repost(group, delivery) } else { data_message(group, delivery) };
     match new_message(group, delivery, can.edit && delivery.main_message.is_none()).map(hold) {
         // While the new message is held back, the main message is edited.
-        Some(message) if message.ready_at.since(message.since) > SHORT_WAIT => edit.or(Some(message)),
+        Some(message) if message.ready_at.since(message.since) > SHORT_WAIT => {
+            edit.filter(|edit| can.edit || edit.ready_at < message.ready_at).or(Some(message))
+        }
         Some(message) => Some(message),
         None => edit,
     }
@@ -188,8 +196,12 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
     }
     let severity = group.severity();
     let announced = delivery.announced_revision;
-    let new_alerts =
-        |least: Severity| move |alert: &&TrackedAlert| alert.severity >= least && alert.fired_revision > announced;
+    let known = group.firing().filter(|alert| alert.fired_revision <= announced);
+    let known: &BTreeSet<u64> = &known.filter_map(describe::replica_id).collect();
+    let is_copy = move |alert: &TrackedAlert| describe::replica_id(alert).is_some_and(|id| known.contains(&id));
+    let new_alerts = |least: Severity| {
+        move |alert: &&TrackedAlert| alert.severity >= least && alert.fired_revision > announced && !is_copy(alert)
+    };
     if Some(severity) > delivery.sent_severity {
         let kind = if main_message { Kind::Firing } else { Kind::Escalated };
         let (since, ready_at) = times_of(group, new_alerts(severity));
@@ -214,6 +226,15 @@ fn times_of(group: &Group, is_included: impl Fn(&&TrackedAlert) -> bool) -> (Tim
     (since, held_until.unwrap_or_default())
 }
 
+/// A silent message in place of an edit, if the group became unknown or data is back.
+fn data_message(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
+    let has_changed = group.unknown_since().is_some() != delivery.shows_unknown;
+    let ready_at = delivery.data_sent_at.map(|at| at.after(DATA_INTERVAL)).unwrap_or_default();
+    let is_muted = group.is_inhibited() || group.suppression.is_some();
+    (has_changed && !is_muted)
+        .then(|| Pending { ready_at, ..Pending::new(Kind::Data, group.severity(), group.changed_at) })
+}
+
 /// An edit of the main message, or a new one if it was deleted.
 fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
     let sent = delivery.sent_revision;
@@ -232,7 +253,7 @@ fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
 
 /// The group is resolved, and the target was sent a message about it.
 fn end(group: &Group, delivery: &DeliveryState, can: Capabilities, policy: &Policy) -> Option<Pending> {
-    if delivery.sent_severity <= Some(Severity::Info) {
+    if delivery.sent_severity <= Some(Severity::Info) && !group.is_notice() {
         return new_infos(group, delivery, policy);
     }
     if can.edit && delivery.main_message.is_some() {

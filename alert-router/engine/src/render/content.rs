@@ -3,8 +3,8 @@
 
 use std::cmp::Reverse;
 
-use super::line;
 use super::links::{self, Link};
+use super::{line, unknown};
 use crate::describe::{self, MAX_TEXT};
 use crate::event::Suppression;
 use crate::names::GroupId;
@@ -35,6 +35,8 @@ pub(super) struct Content {
     pub(super) title: String,
     /// Whether all alerts are resolved.
     pub(super) resolved: bool,
+    /// Neither a fault nor health was seen, so it is not red and not green.
+    pub(super) is_grey: bool,
     pub(super) severity: Severity,
     /// What the alert means.
     pub(super) description: Option<String>,
@@ -83,8 +85,13 @@ impl Content {
         Self {
             line: line::for_group(group, policy, notification),
             subject: group.subject.clone(),
-            title: if group.open { describe::subject(group) } else { line::closed_title(group) },
+            title: match (group.open, group.unknown_since()) {
+                (true, Some(_)) => format!("No data: {}", describe::subject(group)),
+                (true, None) => describe::subject(group),
+                (false, _) => line::closed_title(group),
+            },
             resolved: !group.open && !group.stale,
+            is_grey: if group.open { group.unknown_since().is_some() } else { !group.stale && !group.has_recovered() },
             severity: match (group.open, group.stale) {
                 (true, _) => group.severity(),
                 (false, true) => Severity::Warning,
@@ -116,6 +123,9 @@ fn description(group: &Group, firing_alert: Option<&TrackedAlert>) -> Option<Str
     if group.stale {
         return Some(STALE.to_owned());
     }
+    if let Some(text) = unknown::description(group) {
+        return Some(text.to_owned());
+    }
     let alert = firing_alert.filter(|alert| group.alerts.len() == 1 || describe::summary_has_place(alert))?;
     describe::description(alert).map(|text| cut(&text, MAX_SENTENCE))
 }
@@ -134,10 +144,9 @@ fn timeline(group: &Group) -> impl Iterator<Item = &TimelineEntry> {
 /// The alert whose annotations are shown for the group: the most severe one that fires and that no other explains, of several the
 /// oldest. If none fires, the same of all alerts.
 pub(super) fn main_alert(group: &Group) -> Option<&TrackedAlert> {
-    group
-        .alerts
-        .iter()
-        .max_by_key(|alert| (alert.firing, !alert.is_inhibited(), alert.severity, Reverse(alert.started_at())))
+    group.alerts.iter().max_by_key(|alert| {
+        (alert.firing, !alert.is_inhibited(), alert.severity, !alert.is_unknown(), Reverse(alert.started_at()))
+    })
 }
 
 /// What the alerts do not say: whether they are silenced, and which others there are.
@@ -208,7 +217,7 @@ impl AlertList {
         let texts: Vec<String> = alerts.iter().map(|alert| describe::full_text(alert)).collect();
         let lines = describe::distinct_lines(alerts, &texts, MAX_TEXT);
         for ((alert, text), line) in alerts.iter().zip(&texts).zip(lines) {
-            let mark = if alert.firing { line::mark(alert.severity) } else { line::RESOLVED };
+            let mark = line::alert_mark(alert);
             self.lines.push_str(&format!("{mark} {line}\n"));
             self.rows.push_str(&row(alert, text));
             self.rows.push('\n');
@@ -263,7 +272,11 @@ pub(super) fn new_alerts(group: &Group, notification: &Notification) -> AlertLis
 }
 
 fn row(alert: &TrackedAlert, text: &str) -> String {
-    let state = if alert.firing { "firing" } else { "over" };
+    let state = match alert.firing {
+        true if alert.is_unknown() => "unknown",
+        true => "firing",
+        false => alert.ending().word(),
+    };
     let started = iso(alert.started_at());
     let ended = alert.ended_at.map_or_else(String::new, |ended| format!(" until {}", iso(ended)));
     let labels = alert.labels.iter().map(|(name, value)| format!("{}={:?}", clean(name), clean(value)));

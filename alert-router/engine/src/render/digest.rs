@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::time::Duration;
 
 use super::content::{self, Content};
-use super::line::{self, RESOLVED};
+use super::line::{self, CLOSED, RESOLVED, UNKNOWN};
 use crate::describe::{self, MAX_TEXT};
 use crate::notification::{Digest, Notification};
 use crate::policy::{Policy, Severity};
@@ -30,11 +30,13 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
                 Digest::Held => held(alerts, &groups, notification.at, policy),
                 _ => count(kind, alerts, &groups),
             };
-            (title(kind, alerts, groups.len()), first_line(&delay, &count, &groups, notification.can.attach))
+            (title(kind, alerts, &groups), first_line(&delay, &count, &groups, notification.can.attach))
         }
     };
+    let mark = mark(&groups, severity);
     Content {
-        line: line::with_mark(severity.map_or(RESOLVED, line::mark), &text),
+        line: line::with_mark(mark, &text),
+        is_grey: [UNKNOWN, CLOSED].contains(&mark),
         subject: title.clone(),
         resolved: severity.is_none(),
         severity: severity.unwrap_or(notification.severity),
@@ -45,6 +47,16 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
         footer: format!("{} groups", groups.len()),
         title,
         ..Content::default()
+    }
+}
+
+/// The mark of the worst group. `severity` is the highest of those that are open.
+fn mark(groups: &[&Group], severity: Option<Severity>) -> &'static str {
+    match severity {
+        Some(_) if groups.iter().all(|group| !group.open || group.unknown_since().is_some()) => UNKNOWN,
+        Some(severity) => line::mark(severity),
+        None if groups.iter().all(|group| group.has_recovered()) => RESOLVED,
+        None => CLOSED,
     }
 }
 
@@ -66,8 +78,13 @@ fn cause(started_at: Option<Timestamp>, added_at: Timestamp, target: &str) -> St
     }
 }
 
-fn title(kind: Digest, alerts: usize, groups: usize) -> String {
+fn title(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
+    let have_recovered = groups.iter().all(|group| group.has_recovered());
+    let are_unknown = groups.iter().all(|group| group.unknown_since().is_some());
+    let groups = groups.len();
     match kind {
+        Digest::Resolved if !have_recovered => format!("{alerts} alerts are closed, not all were seen healthy"),
+        Digest::Changes if are_unknown => format!("no data about {alerts} alerts"),
         Digest::Storm | Digest::AlreadyFiring => format!("{alerts} alerts in {groups} groups"),
         Digest::Resolved => format!("{alerts} alerts in {groups} groups are over"),
         Digest::Changes => format!("{groups} groups of alerts have changed"),
@@ -104,8 +121,8 @@ fn count(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
         Digest::Storm | Digest::AlreadyFiring => {
             format!("{alerts} alerts in {}, {critical} critical", opening_time(groups))
         }
-        Digest::Changes => format!("{}, {critical} critical", title(kind, alerts, groups.len())),
-        Digest::Resolved | Digest::Infos | Digest::Held => title(kind, alerts, groups.len()),
+        Digest::Changes => format!("{}, {critical} critical", title(kind, alerts, groups)),
+        Digest::Resolved | Digest::Infos | Digest::Held => title(kind, alerts, groups),
     }
 }
 

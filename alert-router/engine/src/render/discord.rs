@@ -63,7 +63,8 @@ fn shows_all(notification: &Notification) -> bool {
 pub(super) fn is_silent(content: &Content, notification: &Notification) -> bool {
     match notification.kind {
         _ if notification.quiet => true,
-        Kind::Repost | Kind::Resolved | Kind::Digest(Digest::Resolved | Digest::Changes | Digest::Infos) => true,
+        Kind::Repost | Kind::Data | Kind::Resolved => true,
+        Kind::Digest(Digest::Resolved | Digest::Changes | Digest::Infos) => true,
         Kind::ResolvedLate => notification.severity < Severity::Critical,
         _ => content.resolved && notification.announces(),
     }
@@ -120,6 +121,7 @@ fn embed(content: &Content, description: String) -> Embed {
 
 const fn color(content: &Content) -> u32 {
     match (content.resolved, content.severity) {
+        _ if content.is_grey => 0x75_7575,
         (true, _) => 0x2e_7d32,
         (_, Severity::Critical) => 0xd3_2f2f,
         (_, Severity::Warning) => 0xf5_7c00,

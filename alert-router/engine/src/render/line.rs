@@ -3,9 +3,11 @@
 
 use std::time::Duration;
 
+use super::unknown;
 use crate::describe;
 use crate::notification::{Kind, Notification};
 use crate::policy::{Policy, Severity};
+use crate::state::certainty::Ending;
 use crate::state::history::Repeats;
 use crate::state::{Group, TrackedAlert};
 use crate::text::{clean, cut, day_and_time, duration, ordinal, units};
@@ -31,6 +33,12 @@ pub(super) const fn mark(severity: Severity) -> &'static str {
 const SUPPRESSED: &str = "⏸️";
 /// The mark of a resolved alert.
 pub(super) const RESOLVED: &str = "✅";
+/// The mark of an alert without fresh data.
+pub(super) const UNKNOWN: &str = "❔";
+/// The mark of an alert that ended, although no data showed health.
+pub(super) const CLOSED: &str = "⚪";
+/// The mark of the notice of a maintenance.
+const MAINTENANCE: &str = "🔧";
 /// The mark of a test, whatever its severity.
 const TEST: &str = "🧪";
 /// The label that marks an alert as a test.
@@ -42,10 +50,32 @@ pub(super) fn group_mark(group: &Group) -> &'static str {
         return TEST;
     }
     match (group.open, group.stale) {
+        _ if group.is_notice() => MAINTENANCE,
+        (true, _) if group.unknown_since().is_some() => UNKNOWN,
         (true, _) if group.suppression.is_some() => SUPPRESSED,
         (true, _) => mark(group.severity()),
         (false, true) => mark(Severity::Warning),
-        (false, false) => RESOLVED,
+        (false, false) if group.has_recovered() => RESOLVED,
+        (false, false) => CLOSED,
+    }
+}
+
+/// The mark of one alert in a list.
+pub(super) fn alert_mark(alert: &TrackedAlert) -> &'static str {
+    match (alert.firing, alert.ending()) {
+        (true, _) if alert.is_unknown() => UNKNOWN,
+        (true, _) => mark(alert.severity),
+        (false, Ending::Recovered) => RESOLVED,
+        (false, Ending::Removed | Ending::NoLongerReported) => CLOSED,
+    }
+}
+
+/// What is wrong in a group that is open, or was when there last was data.
+pub(super) fn open_text(group: &Group, policy: &Policy, now: Timestamp) -> String {
+    let text = describe::group_text(group);
+    match group.unknown_since() {
+        Some(since) => unknown::no_data(&text, since, now, &policy.zone),
+        None => text,
     }
 }
 
@@ -55,11 +85,15 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
     let delay = delay(policy, notification);
     let text = match notification.kind {
         _ if group.stale => stale(group, now),
+        _ if group.unknown_since().is_some() => open_text(group, policy, now),
+        _ if group.is_notice() && group.open => describe::group_text(group),
+        _ if !group.open && group.ending() != Ending::Recovered => unknown::ended(group),
         _ if !group.open && notification.kind == Kind::ResolvedLate => {
             resolved_before_sent(group, policy, notification)
         }
         _ if !group.open => format!("{delay}{}", resolved(group, now)),
         Kind::Reminder => format!("still after {}: {}", duration(group.duration(now)), describe::group_text(group)),
+        Kind::Data => format!("data is back: {}", describe::group_text(group)),
         Kind::Edit | Kind::Repost if !group.flapping => describe::group_text(group),
         Kind::Escalated | Kind::Joined => {
             let alerts = new_alerts(group, notification);
@@ -156,7 +190,11 @@ pub(super) fn closed_title(group: &Group) -> String {
     if group.stale {
         return format!("No news: {}", describe::subject(group));
     }
-    rule_text(group).unwrap_or_else(|| format!("Over: {}", describe::subject(group)))
+    match group.ending() {
+        Ending::Recovered => rule_text(group).unwrap_or_else(|| format!("Over: {}", describe::subject(group))),
+        Ending::Removed => format!("Removed: {}", describe::subject(group)),
+        Ending::NoLongerReported => format!("No longer reported: {}", describe::subject(group)),
+    }
 }
 
 /// The rule's text for the end, if all alerts of the group have the same.

@@ -4,7 +4,7 @@ use super::content::Content;
 use super::discord;
 use super::escape::html as escape;
 use super::message::{Importance, MailMessage};
-use crate::notification::{Kind, Notification};
+use crate::notification::{Digest, Kind, Notification};
 use crate::policy::Severity;
 use crate::text::{cut, day_and_time, time_of_day};
 use crate::time::Timestamp;
@@ -40,7 +40,7 @@ pub(super) fn render(content: &Content, notification: &Notification) -> MailMess
 
 pub(super) fn importance(notification: &Notification, content: &Content) -> Importance {
     match (notification.severity, notification.kind) {
-        (Severity::Info, _) => Importance::Low,
+        (Severity::Info, _) | (_, Kind::Data | Kind::Digest(Digest::Changes)) => Importance::Low,
         _ if notification.quiet => Importance::Normal,
         (_, Kind::Resolved | Kind::ResolvedLate) => Importance::Normal,
         (Severity::Critical, _) if !content.resolved => Importance::High,
@@ -135,6 +135,7 @@ fn preheader(content: &Content) -> String {
 
 const fn color(content: &Content) -> &'static str {
     match (content.resolved, content.severity) {
+        _ if content.is_grey => "#757575",
         (true, _) => "#2e7d32",
         (_, Severity::Critical) => "#d32f2f",
         (_, Severity::Warning) => "#f57c00",

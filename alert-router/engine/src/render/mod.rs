@@ -12,14 +12,15 @@ mod line;
 mod links;
 mod mail;
 mod message;
+mod unknown;
 
 use std::cmp::Reverse;
 
-use crate::describe;
 use crate::event::Suppression;
-use crate::names::GroupId;
+use crate::names::{AlertRef, GroupId};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
+use crate::state::causes::Causes;
 use crate::state::{Group, State};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
@@ -75,6 +76,7 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
         },
     };
     consequences::add(&mut content, state, notification);
+    unknown::add_causes(&mut content, state, notification);
     let note = "possibly repeated: an earlier try may have arrived".to_owned();
     Content { zone: policy.zone.clone(), note: notification.possibly_repeated.then_some(note), ..content }
 }
@@ -106,18 +108,25 @@ pub struct FiringGroup {
     pub host: Option<String>,
     /// The labels that all its firing alerts have.
     pub shared_labels: Labels,
+    /// Since when there is no data about its most severe alerts. `line` then says so.
+    pub unknown_since: Option<Timestamp>,
+    /// How many of its alerts are unknown. [`crate::Event::Removed`] closes them.
+    pub unknown_alerts: usize,
+    /// The group under which it is listed: the one that inhibits all its alerts, or says why it is unknown.
+    pub cause: Option<GroupId>,
 }
 
 /// The groups that fire, the most severe first, then the oldest.
 pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> {
-    let open = state.groups.iter().filter(|(_, group)| group.open);
+    let open = state.groups.iter().filter(|(_, group)| group.open && !group.is_notice());
+    let causes = Causes::new(state);
     let mut groups: Vec<FiringGroup> = open
         .map(|(id, group)| {
             let alert = content::main_alert(group);
             FiringGroup {
                 id: id.clone(),
                 severity: group.severity(),
-                line: line::with_mark(line::group_mark(group), &describe::group_text(group)),
+                line: line::with_mark(line::group_mark(group), &line::open_text(group, policy, state.last_event_at)),
                 since: group.started_at(),
                 action: alert.and_then(content::action),
                 runbook_url: alert.and_then(|alert| links::runbook_url(alert, policy)),
@@ -127,11 +136,30 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 suppression: group.suppression,
                 host: group.host(),
                 shared_labels: shared_labels(group),
+                unknown_since: group.unknown_since(),
+                unknown_alerts: group.unknown().count(),
+                cause: cause(state, &causes, id).cloned(),
             }
         })
         .collect();
     groups.sort_by_key(|group| (Reverse(group.severity), group.since));
     groups
+}
+
+/// The group whose message lists all of another one. It has no cause itself.
+fn cause<'a>(state: &'a State, causes: &Causes<'a>, id: &'a GroupId) -> Option<&'a GroupId> {
+    let inhibitor = |id: &GroupId, group: &Group| {
+        let key = group.firing().next().filter(|_| group.is_inhibited())?.key.clone();
+        state.inhibitions.listed_in(&AlertRef { group: id.clone(), key })
+    };
+    let direct = |id: &GroupId| {
+        let group = state.groups.get(id)?;
+        group.unknown_since().and_then(|_| causes.of(id, group)).or_else(|| inhibitor(id, group))
+    };
+    // A chain is short. In a circle every group stands by itself.
+    const MAX_CHAIN: usize = 4;
+    let chain = std::iter::successors(Some(id), |id| direct(id)).skip(1);
+    chain.take(MAX_CHAIN).find(|cause| direct(cause).is_none())
 }
 
 fn shared_labels(group: &Group) -> Labels {

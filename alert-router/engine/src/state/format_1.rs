@@ -138,7 +138,7 @@ pub(super) fn state(bytes: &[u8]) -> Result<State, Error> {
     }
     for (name, OldSender { heard, watchdog, silent }) in old.sources {
         let watchdogs = Vec::from_iter(watchdog);
-        state.senders.insert(name, SenderState { last_webhook_at: heard, watchdogs, silent, receivers: Vec::new() });
+        state.senders.insert(name, SenderState { last_webhook_at: heard, watchdogs, silent, ..SenderState::default() });
     }
     for (name, Expected { at }) in head.senders {
         state.senders.entry(name).or_default().last_webhook_at = at;

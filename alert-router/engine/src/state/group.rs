@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::history::Firing;
-use super::{DeliveryState, TrackedAlert};
+use super::{DeliveryState, OWN_SOURCE, TrackedAlert};
 use crate::describe;
 use crate::event::Suppression;
 use crate::names::{AlertKey, DeliveryId, TargetName};
@@ -62,6 +62,12 @@ pub(crate) struct Group {
     /// Why Alertmanager sends none of its alerts at the moment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) suppression: Option<Suppression>,
+    /// The ledger says that it is unknown.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) was_unknown: bool,
+    /// When its alerts that are in doubt are reviewed next.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) review_at: Option<Timestamp>,
     pub(crate) changed_at: Timestamp,
     /// When the sender last mentioned the group.
     pub(crate) last_webhook_at: Timestamp,
@@ -160,6 +166,11 @@ impl Group {
     /// Whether a person works on all alerts that fire: none of them began later.
     pub(crate) fn is_acknowledged(&self) -> bool {
         self.acknowledged_at.is_some_and(|at| self.firing().all(|alert| alert.changed_at <= at))
+    }
+
+    /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and makes no sound.
+    pub(crate) fn is_notice(&self) -> bool {
+        self.source == OWN_SOURCE && self.peak_severity == Severity::Info
     }
 
     /// The host that all firing alerts are about; `None` if there are several, or none is known.

@@ -18,6 +18,8 @@ pub(crate) struct Index {
     pub(crate) closed_unsent: BTreeSet<(Timestamp, GroupId)>,
     /// Closed groups about which every target was sent everything, by their last change.
     pub(crate) finished: BTreeSet<(Timestamp, GroupId)>,
+    /// Groups with alerts in doubt, by the time of their next review.
+    pub(crate) reviews: BTreeSet<(Timestamp, GroupId)>,
     /// All groups, by a hash of source, receiver and labels.
     pub(crate) by_labels: BTreeSet<(u64, GroupId)>,
     /// Groups of the router's own alerts. They do not count towards the limit of groups.
@@ -61,6 +63,7 @@ impl Index {
         if group.source == OWN_SOURCE {
             self.own_alerts.insert(id.clone());
         }
+        self.reviews.extend(group.review_at.map(|at| (at, id.clone())));
         let all_sent = unsent.is_empty();
         for (target, ready_at) in unsent {
             self.unsent.entry(target.clone()).or_default().add(id, *ready_at);
@@ -89,6 +92,9 @@ impl Index {
             }
         }
         self.own_alerts.remove(id);
+        if let Some(at) = group.review_at {
+            self.reviews.remove(&(at, id.clone()));
+        }
         self.by_labels.remove(&(labels_hash(&group.source, &group.receiver, &group.labels), id.clone()));
         self.firing.remove(&(group.last_webhook_at, id.clone()));
         self.closed_unsent.remove(&(closed_at(group), id.clone()));

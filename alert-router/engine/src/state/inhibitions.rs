@@ -30,6 +30,10 @@ struct Entry {
     inhibits: BTreeSet<AlertRef>,
     /// The sender's last webhook did not contain it. It may have ended while it was silenced, so it inhibits no others.
     absent: bool,
+    /// It has no fresh data.
+    in_doubt: bool,
+    /// It has had none for minutes. It must not hide the alert that says why, nor any other that has data.
+    unknown: bool,
 }
 
 /// Alerts on the same side of a rule that have the same values in its `equal` labels.
@@ -185,7 +189,10 @@ impl Inhibitions {
             sources.iter().take_while(move |(Reverse(source), _)| *source >= severity).map(|(_, source)| source)
         });
         let present = entry.and_then(|entry| entry.inhibited_by.as_ref());
-        let is_present = |source: &&AlertRef| self.alerts.get(source).is_some_and(|entry| !entry.absent);
+        let in_doubt = entry.is_some_and(|entry| entry.in_doubt);
+        let is_present = move |source: &&AlertRef| {
+            self.alerts.get(source).is_some_and(|entry| !entry.absent && (in_doubt || !entry.unknown))
+        };
         let sources = present.into_iter().chain(sources).filter(is_present);
         sources.filter(move |source| !self.chain(source).any(|one| one == target))
     }
@@ -216,6 +223,37 @@ impl Inhibitions {
             }
         }
         inhibited
+    }
+
+    /// Records which alerts of a group have no fresh data. Returns the alerts for which that may change what inhibits them.
+    pub(crate) fn update_doubts(&mut self, id: &GroupId, group: &Group) -> Vec<AlertRef> {
+        let mut affected = Vec::new();
+        for firing in group.firing().filter(|alert| alert.certainty.is_some()) {
+            let alert = alert_ref(id, firing);
+            let Some(entry) = self.alerts.get_mut(&alert) else { continue };
+            entry.in_doubt = firing.doubt().is_some();
+            match (std::mem::replace(&mut entry.unknown, firing.is_unknown()), firing.is_unknown()) {
+                (false, true) => affected.extend(entry.inhibits.iter().cloned()),
+                (true, false) => affected.extend(self.free_targets(&alert).cloned()),
+                _ => {}
+            }
+        }
+        affected
+    }
+
+    /// Whether an alert has no fresh data, and `source` inhibits it. Nothing new is known about it then, so that stays.
+    pub(crate) fn is_in_doubt_under(&self, alert: &AlertRef, source: &AlertRef) -> bool {
+        self.alerts.get(alert).is_some_and(|entry| entry.in_doubt && entry.inhibited_by.as_ref() == Some(source))
+    }
+
+    /// The alerts that those of a group inhibit.
+    pub(crate) fn inhibited_by(&self, id: &GroupId) -> impl Iterator<Item = &AlertRef> {
+        self.of_group(id).flat_map(|(_, entry)| &entry.inhibits)
+    }
+
+    /// Whether an alert is critical.
+    pub(crate) fn is_critical(&self, alert: &AlertRef) -> bool {
+        self.alerts.get(alert).is_some_and(|entry| entry.severity == Severity::Critical)
     }
 
     /// The alerts of a group that others inhibit.
@@ -249,7 +287,8 @@ impl Inhibitions {
 
 impl Entry {
     fn new(alert: &TrackedAlert, rules: &[(usize, &InhibitRule)]) -> Self {
-        let mut entry = Self { severity: alert.severity, absent: alert.absent, ..Self::default() };
+        let (in_doubt, unknown) = (alert.doubt().is_some(), alert.is_unknown());
+        let mut entry = Self { severity: alert.severity, absent: alert.absent, in_doubt, unknown, ..Self::default() };
         if rules.is_empty() {
             return entry;
         }

@@ -3,8 +3,12 @@
 //! [`group`] contains the alerts of a group, [`target`] the state of a target and of its deliveries. `apply` changes the state,
 //! `plan` decides what to send next, `render` makes the messages.
 
+pub(crate) mod causes;
+pub(crate) mod certainty;
+pub(crate) mod ended;
 pub(crate) mod format_1;
 pub(crate) mod group;
+pub(crate) mod heartbeat;
 pub(crate) mod history;
 mod index;
 mod inhibitions;
@@ -31,6 +35,9 @@ pub(crate) use tracked_alert::{Inhibition, PackedLabels, TrackedAlert};
 pub(crate) struct State {
     /// When the first event arrived. Alerts that ended before are ignored.
     pub(crate) first_event_at: Option<Timestamp>,
+    /// When the last event arrived.
+    #[serde(skip)]
+    pub(crate) last_event_at: Timestamp,
     pub(crate) groups: BTreeMap<GroupId, Group>,
     /// New ids of known groups, whose group key changed when the sender's routes were edited.
     pub(crate) aliases: BTreeMap<GroupId, GroupId>,
@@ -44,6 +51,9 @@ pub(crate) struct State {
     pub(crate) started_at: Timestamp,
     /// A new group was refused because the table is full, and there has been no room since.
     pub(crate) table_full: bool,
+    /// Alerts can be unknown. Not so while the events of a release that believed every end are replayed.
+    #[serde(default)]
+    pub(crate) knows_unknown: bool,
     #[serde(skip)]
     pub(crate) index: Index,
     #[serde(skip)]
@@ -66,6 +76,11 @@ pub(crate) struct SenderState {
     /// Its receivers that send to this router.
     #[serde(default)]
     pub(crate) receivers: Vec<String>,
+    /// Its Watchdog alerts, the one that arrived last at the end.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) heartbeats: Vec<heartbeat::Heartbeat>,
+    #[serde(default, skip_serializing_if = "ended::EndedAlerts::is_empty")]
+    pub(crate) ended: ended::EndedAlerts,
 }
 
 /// One timeout of a sender.

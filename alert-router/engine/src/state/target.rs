@@ -60,6 +60,12 @@ pub(crate) struct DeliveryState {
     /// The seed of the last new message of which it is not known whether it arrived.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) unknown_seed: Option<String>,
+    /// The last message said that the group is unknown.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) shows_unknown: bool,
+    /// When the last message was sent that only said whether there is data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) data_sent_at: Option<Timestamp>,
 }
 
 /// A message that can be edited.

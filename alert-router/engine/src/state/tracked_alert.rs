@@ -5,14 +5,26 @@
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use super::certainty::Certainty;
 use crate::names::{AlertKey, AlertRef};
 use crate::policy::Severity;
 use crate::time::Timestamp;
+use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Labels, Status, grafana};
 
 /// The annotations that messages are made of. The others are not stored.
-const STORED_ANNOTATIONS: [&str; 9] =
-    ["action", "dashboard", "dashboard_url", "description", "message", "over", "runbook", "runbook_url", "summary"];
+const STORED_ANNOTATIONS: [&str; 10] = [
+    "action",
+    "dashboard",
+    "dashboard_url",
+    "description",
+    "message",
+    "nodes",
+    "over",
+    "runbook",
+    "runbook_url",
+    "summary",
+];
 
 /// One firing of one alert. If the same alert fires again with a later start, that is another `TrackedAlert`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -45,6 +57,8 @@ pub(crate) struct TrackedAlert {
     /// Whether another alert inhibits it.
     #[serde(default, skip_serializing_if = "Inhibition::is_none")]
     pub(crate) inhibition: Inhibition,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) certainty: Option<Box<Certainty>>,
 }
 
 /// Whether another alert inhibits one, so that it is not announced by itself.
@@ -101,6 +115,7 @@ impl TrackedAlert {
             absent: false,
             held_until: None,
             inhibition: Inhibition::None,
+            certainty: None,
         };
         tracked.update(alert);
         tracked
@@ -122,7 +137,10 @@ impl TrackedAlert {
         let replaced = grafana::annotations(alert);
         let annotations = replaced.as_ref().unwrap_or(&alert.annotations);
         let stored = || pairs(annotations).filter(|(name, _)| STORED_ANNOTATIONS.contains(name));
-        if !annotations.is_empty() && !self.annotations.iter().eq(stored()) {
+        // Without data the templates of a rule find nothing, so the texts of the fault are kept.
+        let lacks_details = Evidence::of(alert).is_some_and(|evidence| evidence.finding != Finding::Fault);
+        let is_kept = annotations.is_empty() || (lacks_details && self.annotations.iter().next().is_some());
+        if !is_kept && !self.annotations.iter().eq(stored()) {
             self.annotations = PackedLabels::new(stored());
             changed = true;
         }
@@ -143,6 +161,7 @@ impl TrackedAlert {
         self.announced_before |= self.fired_revision <= sent_to_all;
         self.held_until = held_until;
         self.inhibition = Inhibition::None;
+        self.certainty = None;
         self.firing = true;
         self.changed_at = at;
         self.ended_at = None;
@@ -250,7 +269,7 @@ mod tests {
     /// In an alert storm the state contains ten thousand of them.
     #[test]
     fn a_tracked_alert_stays_small() {
-        assert!(size_of::<TrackedAlert>() <= 240, "{} bytes", size_of::<TrackedAlert>());
+        assert!(size_of::<TrackedAlert>() <= 248, "{} bytes", size_of::<TrackedAlert>());
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! Start at [`parse()`]. The model here is what the rest of the engine knows of a sender; the bytes' shape stays in
 //! `wire`. Nothing is judged here: what an alert means for a person is the state's business.
 
+pub(crate) mod evidence;
 pub(crate) mod grafana;
 mod parse;
 mod rfc3339;

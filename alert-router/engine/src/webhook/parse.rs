@@ -91,7 +91,7 @@ fn read_alert(wire: WireAlert, limits: &Limits) -> Alert {
         starts_at: rfc3339::read(&wire.starts_at.0).unwrap_or_default(),
         ends_at: (status == Status::Resolved).then(|| rfc3339::read(&wire.ends_at.0)).flatten(),
         labels,
-        annotations: trim::labels(wire.annotations.0, limits),
+        annotations: trim::annotations(wire.annotations.0, limits),
         generator_url: trim::text(wire.generator_url.0, limits.value),
         fingerprint,
         dashboard_url: trim::text(wire.panel_url.or(wire.dashboard_url), limits.value),

@@ -1,9 +1,10 @@
 //! Cutting what a sender may have made too long. What is cut ends in `…`, so that nobody takes it for the whole.
 
-use super::{Labels, Limits};
+use super::{Labels, Limits, evidence};
 
 /// Labels the engine decides by: they are kept even when there are too many.
-const NEEDED: [&str; 6] = ["alertname", "severity", "node", "instance", "summary", "action"];
+const NEEDED: [&str; 8] =
+    ["alertname", "severity", "node", "instance", "summary", "action", "nodes", evidence::ANNOTATION];
 
 /// At most `limit` bytes, cut between characters.
 pub(super) fn text(mut text: String, limit: usize) -> String {
@@ -13,6 +14,14 @@ pub(super) fn text(mut text: String, limit: usize) -> String {
         text.shrink_to_fit();
     }
     text
+}
+
+/// Annotations within the limits. The evidence has a limit of its own, because that of the Watchdog alert is long.
+pub(super) fn annotations(all: Labels, limits: &Limits) -> Labels {
+    let whole = all.get(evidence::ANNOTATION).filter(|text| text.len() > limits.value).cloned();
+    let mut kept = labels(all, limits);
+    kept.extend(whole.map(|whole| (evidence::ANNOTATION.to_owned(), text(whole, evidence::MAX_BYTES))));
+    kept
 }
 
 /// Labels or annotations within the limits: long ones cut, the last ones left out.

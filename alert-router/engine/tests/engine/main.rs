@@ -20,3 +20,4 @@ mod repeats;
 mod retries;
 mod support;
 mod truth;
+mod unknown;

@@ -2,14 +2,85 @@
 
 use std::time::Duration;
 
-use gjallarhorn_engine::{DecisionKind, Digest, Event, Kind, Next, Timestamp};
+use gjallarhorn_engine::{
+    Alert, DecisionKind, Digest, Event, InhibitRule, Kind, Matcher, Next, Policy, QuietHours, Timestamp,
+};
 
-use crate::support::{MINUTE, World, critical, discord, hook, over, policy, warning};
+use crate::support::{MINUTE, World, alert, critical, discord, hook, labels, over, policy, warning};
+use crate::unknown::House;
 
 fn maintain(world: &mut World, host: &str, minutes: u64) -> Timestamp {
     let until = world.now.after(Duration::from_secs(minutes * MINUTE));
     world.apply(&Event::Maintenance { host: host.to_owned(), until });
+    // The notice, which has a test of its own.
+    while let Next::Notification(next) = world.engine.next(&discord(), world.now)
+        && next.quiet
+    {
+        world.deliver_next(&discord());
+    }
     until
+}
+
+fn begin(house: &mut House, host: &str, minutes: u64) {
+    let until = house.world.now.after(Duration::from_secs(minutes * MINUTE));
+    house.world.apply(&Event::Maintenance { host: host.to_owned(), until });
+    house.pass(10);
+}
+
+#[test]
+fn it_is_announced_without_a_sound_also_at_night() {
+    let quiet_hours = QuietHours { from: 0, until: 7 * 3600 };
+    let mut house = House::without_watchdog(Policy { quiet_hours, ..policy() });
+    begin(&mut house, "odin", 30);
+    begin(&mut house, "odin", 60);
+    assert_eq!(house.world.engine.firing_groups(), []);
+    let until = |time| format!("🔧 odin: maintenance until {time}, its alerts are held back");
+    let ended = "🔧 odin: maintenance ended after 1 h".to_owned();
+    assert_eq!(house.pass(120 * MINUTE).take(), [until("02:40"), until("03:10"), ended]);
+    assert_eq!([DecisionKind::Opened, DecisionKind::Closed].map(|kind| house.world.decided(kind)), [1, 1]);
+}
+
+/// An alert about the cluster that names the voters that are missing.
+fn quorum(name: &str, nodes: &str) -> Alert {
+    let annotations = labels(&[("summary", "microk8s: one more failure stops the cluster"), ("nodes", nodes)]);
+    let labels = labels(&[("alertname", name), ("severity", "critical"), ("cluster", "microk8s")]);
+    Alert { labels, annotations, ..alert(name, "critical", "", 0) }
+}
+
+#[test]
+fn a_quorum_alert_is_held_only_if_all_missing_voters_are_worked_on() {
+    for (name, nodes, marks) in [
+        ("QuorumNoTolerance", "pi-2", ""),
+        ("QuorumNoTolerance", " pi-2.lan  pi-3 ", ""),
+        ("QuorumNoTolerance", "pi-2 pi-4", "RING🔴"),
+        ("QuorumNoTolerance", "", "RING🔴"),
+        ("QuorumLost", "pi-2 pi-3", "RING🔴"),
+    ] {
+        let mut house = House::without_watchdog(policy());
+        begin(&mut house, "pi-2", 120);
+        begin(&mut house, "pi-3", 60);
+        house.take();
+        assert_eq!(house.send(&quorum(name, nodes)).pass(50 * MINUTE).marks(), marks, "{name} {nodes}");
+    }
+}
+
+#[test]
+fn a_held_quorum_alert_rings_when_another_voter_is_missing() {
+    let mut house = House::without_watchdog(policy());
+    begin(&mut house, "pi-2", 120);
+    house.send(&quorum("QuorumNoTolerance", "pi-2")).pass(600).take();
+    assert_eq!(house.send(&quorum("QuorumNoTolerance", "pi-3")).marks(), "RING🔴");
+}
+
+#[test]
+fn an_alert_that_is_held_does_not_hide_a_critical_one_that_is_not() {
+    let matchers = |text| vec![Matcher::parse(text).unwrap()];
+    let (source_matchers, target_matchers) = (matchers("instance=odin"), matchers("cluster=microk8s"));
+    let inhibit_rules = vec![InhibitRule { source_matchers, target_matchers, equal: vec![] }];
+    let mut house = House::without_watchdog(Policy { inhibit_rules, ..policy() });
+    begin(&mut house, "odin", 120);
+    house.send(&critical("tank")).take();
+    assert_eq!(house.send(&quorum("StoreFrozen", "")).pass(60).marks(), "RING🔴");
 }
 
 #[test]
@@ -51,7 +122,7 @@ fn it_can_end_early_and_does_not_concern_other_hosts() {
     assert_eq!(world.deliver_all(&discord()), []);
     world.wait(MINUTE);
     maintain(&mut world, "odin", 0);
-    assert_eq!(world.deliver_all(&discord()), [Kind::Firing]);
+    assert_eq!(world.deliver_next(&discord()).kind, Kind::Firing);
     assert_eq!(world.decided(DecisionKind::Maintenance), 3);
 }
 
@@ -62,6 +133,7 @@ fn invented_hosts_do_not_end_a_new_maintenance() {
         maintain(&mut world, &format!("host-{number}"), 60);
     }
     maintain(&mut world, "odin", 30);
+    world.deliver_all(&discord());
     world.receive(hook("a", &[critical("tank")]));
     assert_eq!(world.deliver_all(&discord()), []);
 }

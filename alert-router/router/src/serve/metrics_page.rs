@@ -29,6 +29,7 @@ pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
     shared.metrics.show(&mut page);
     journal(shared, &mut page);
     senders(shared, &mut page);
+    page.push(&families::UNKNOWN_ALERTS, [], shared.engine().unknown_alerts());
     for (name, status) in targets(shared) {
         target(shared, &mut page, &name, &status);
     }

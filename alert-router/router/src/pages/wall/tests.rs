@@ -59,6 +59,9 @@ fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
         suppression: None,
         host: None,
         shared_labels: Labels::new(),
+        unknown_since: None,
+        unknown_alerts: 0,
+        cause: None,
     }
 }
 

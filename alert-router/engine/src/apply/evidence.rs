@@ -1,0 +1,178 @@
+//! Reads the alerts of a webhook in the light of their evidence and of the sender's Watchdog alerts, before they are merged.
+//!
+//! Alertmanager reports an alert as resolved if its rule ended it, but also if Prometheus has not sent it for four minutes. And after a
+//! restart the same fault has a new start. Neither is news: the alert goes on.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use super::doubt::Doubts;
+use crate::state::certainty::{Ending, Reason};
+use crate::state::ended::EndedAlerts;
+use crate::state::heartbeat::{Heartbeats, is_outdated};
+use crate::state::{Group, TrackedAlert};
+use crate::time::Timestamp;
+use crate::webhook::evidence::{Evidence, Finding};
+use crate::webhook::{Alert, Labels, Status};
+
+/// A rule ends an alert at its next evaluation. An end that comes later after the last one is an expiry.
+const NEXT_EVALUATION: Duration = Duration::from_secs(210);
+/// How long Alertmanager keeps an alert that Prometheus no longer sends.
+const EXPIRY: Duration = Duration::from_secs(240);
+
+/// One alert of a webhook, and what it means.
+pub(super) struct Reading<'a> {
+    /// As it is merged.
+    pub(super) merged: Cow<'a, Alert>,
+    /// As it was sent.
+    sent: &'a Alert,
+    verdict: Verdict,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Verdict {
+    Fires,
+    /// The sender no longer has it, which may not be its end.
+    Lost,
+    Ended(Ending),
+    /// Something newer is known.
+    Outdated,
+}
+
+/// What is known besides the webhook.
+pub(super) struct Reader<'a> {
+    firing: BTreeMap<&'a str, &'a TrackedAlert>,
+    heartbeats: &'a Heartbeats,
+    first_event_at: Timestamp,
+    at: Timestamp,
+}
+
+impl<'a> Reader<'a> {
+    pub(super) fn new(
+        group: Option<&'a Group>,
+        heartbeats: &'a Heartbeats,
+        first_event_at: Timestamp,
+        at: Timestamp,
+    ) -> Self {
+        let firing = group.into_iter().flat_map(Group::firing).map(|alert| (alert.key.fingerprint.as_str(), alert));
+        Self { firing: firing.collect(), heartbeats, first_event_at, at }
+    }
+
+    /// Reads an alert; `None` if it is known to be over.
+    pub(super) fn read<'w>(&self, sent: &'w Alert, ended: Option<&EndedAlerts>) -> Option<Reading<'w>> {
+        let Some(known) = self.firing.get(sent.fingerprint.as_str()) else {
+            let is_over = ended.is_some_and(|ended| ended.is_over(sent));
+            return (!is_over).then(|| self.read_new(sent));
+        };
+        let verdict = match Evidence::of(sent) {
+            Some(evidence) => self.by_evidence(sent, evidence, Some(known)),
+            None => self.by_heartbeat(sent, known),
+        };
+        let mut merged = Cow::Borrowed(sent);
+        if sent.starts_at != known.key.starts_at && self.is_same_firing(sent, known) {
+            merged.to_mut().starts_at = known.key.starts_at;
+        }
+        if matches!(verdict, Verdict::Lost | Verdict::Outdated) {
+            let (status, starts_at) = (Status::Firing, known.key.starts_at);
+            *merged.to_mut() = Alert { status, starts_at, ends_at: None, annotations: Labels::new(), ..sent.clone() };
+        }
+        Some(Reading { merged, sent, verdict })
+    }
+
+    /// An alert that expired before it was received has not ended either.
+    fn read_new<'w>(&self, sent: &'w Alert) -> Reading<'w> {
+        let verdict = match (Evidence::of(sent), sent.status) {
+            (_, Status::Resolved) if sent.starts_at < self.first_event_at => Verdict::Ended(Ending::Recovered),
+            (Some(evidence), _) => self.by_evidence(sent, evidence, None),
+            (None, Status::Firing) => Verdict::Fires,
+            (None, Status::Resolved) => Verdict::Ended(Ending::Recovered),
+        };
+        let merged = match verdict {
+            Verdict::Lost => Cow::Owned(Alert { status: Status::Firing, ends_at: None, ..sent.clone() }),
+            _ => Cow::Borrowed(sent),
+        };
+        Reading { merged, sent, verdict }
+    }
+
+    fn by_evidence(&self, sent: &Alert, evidence: Evidence<'_>, known: Option<&TrackedAlert>) -> Verdict {
+        let newest = known.map(TrackedAlert::evaluated).unwrap_or_default();
+        let ends_at = sent.ends_at.unwrap_or(self.at);
+        let is_ended_by_rule = sent.status == Status::Resolved && ends_at.since(evidence.evaluated) < NEXT_EVALUATION;
+        if is_ended_by_rule {
+            let is_other_firing = known.is_some_and(|known| known.senders_start() != sent.starts_at);
+            return match evidence.finding {
+                _ if is_other_firing && is_outdated(ends_at, newest) => Verdict::Outdated,
+                Finding::Removed => Verdict::Ended(Ending::Removed),
+                Finding::Expired => Verdict::Ended(Ending::NoLongerReported),
+                Finding::Fault | Finding::NoData | Finding::Healthy => Verdict::Ended(Ending::Recovered),
+            };
+        }
+        match sent.status {
+            _ if is_outdated(evidence.evaluated, newest) => Verdict::Outdated,
+            Status::Resolved => Verdict::Lost,
+            // A second Alertmanager, in which it has not expired yet.
+            Status::Firing if evidence.evaluated == newest && known.is_some_and(TrackedAlert::is_lost) => {
+                Verdict::Outdated
+            }
+            Status::Firing => Verdict::Fires,
+        }
+    }
+
+    /// The end of an alert without evidence waits for the Watchdog alert, which would expire at about the same time.
+    fn by_heartbeat(&self, sent: &Alert, known: &TrackedAlert) -> Verdict {
+        match sent.status {
+            Status::Firing => Verdict::Fires,
+            Status::Resolved if !self.heartbeats.watch(known) => Verdict::Ended(Ending::Recovered),
+            Status::Resolved if sent.ends_at.unwrap_or(self.at) < known.senders_start() => Verdict::Outdated,
+            Status::Resolved => Verdict::Lost,
+        }
+    }
+
+    /// Whether an alert with another start is the known firing. Without evidence, its end may have been missed while it was silenced.
+    fn is_same_firing(&self, sent: &Alert, known: &TrackedAlert) -> bool {
+        let was_interrupted =
+            || self.heartbeats.watch(known) && self.heartbeats.steady(known, self.at).next().is_none();
+        let is_later = sent.starts_at > known.key.starts_at;
+        Evidence::of(sent).is_some()
+            || sent.starts_at == known.senders_start()
+            || (is_later && (known.doubt().is_some() || was_interrupted()))
+    }
+}
+
+impl Reading<'_> {
+    /// Stores in the merged alert how sure its state is.
+    pub(super) fn record(&self, alert: &mut TrackedAlert, doubts: &mut Doubts, at: Timestamp) {
+        let evidence = Evidence::of(self.sent);
+        let is_superseded = evidence.is_some_and(|evidence| is_outdated(evidence.evaluated, alert.newest_evidence()));
+        match (self.verdict, evidence) {
+            (Verdict::Outdated, _) => return,
+            (Verdict::Ended(Ending::Recovered), _) => {}
+            (Verdict::Ended(ending), _) => alert.certainty_mut().ending = ending,
+            (Verdict::Lost, Some(evidence)) => doubts.raise(alert, Reason::Lost, evidence.last_seen, at),
+            (Verdict::Lost, None) => doubts.lose(alert, self.sent.ends_at.unwrap_or(at), at),
+            (Verdict::Fires, Some(_)) if is_superseded && !alert.is_lost() => {}
+            (Verdict::Fires, Some(evidence)) if evidence.finding != Finding::Fault => {
+                doubts.no_data(alert, evidence, at)
+            }
+            (Verdict::Fires, _) => doubts.clear(alert),
+        }
+        if self.sent.starts_at != alert.senders_start() {
+            alert.certainty_mut().restarted_at = Some(self.sent.starts_at);
+        }
+        match evidence {
+            Some(evidence) => {
+                let certainty = alert.certainty_mut();
+                (certainty.id, certainty.evaluated) = (Some(evidence.id.into()), evidence.evaluated);
+            }
+            // Its rule was replaced.
+            None if alert.evidence_id().is_some() => alert.certainty_mut().id = None,
+            None => {}
+        }
+    }
+}
+
+/// When Prometheus last sent an alert that expired at `ends_at`.
+pub(super) fn last_sent(ends_at: Timestamp) -> Timestamp {
+    Timestamp::from_secs(ends_at.secs().saturating_sub_unsigned(EXPIRY.as_secs()))
+}

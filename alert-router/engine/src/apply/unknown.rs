@@ -1,0 +1,247 @@
+//! Decides about alerts without a webhook of their own: by the time that has passed, by the Watchdog alert, or because a person says so.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use super::Context;
+use super::doubt::{Doubts, UNKNOWN_AFTER};
+use crate::names::{AlertKey, GroupId};
+use crate::policy::Severity;
+use crate::state::causes::Causes;
+use crate::state::certainty::{Doubt, Ending, Reason};
+use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH, is_outdated};
+use crate::state::{Group, State, TrackedAlert};
+use crate::time::Timestamp;
+use crate::webhook::evidence::{Finding, Report};
+
+/// How long the end of an alert without evidence waits for the end of the Watchdog alert.
+const END_WAIT: Duration = Duration::from_secs(115);
+/// If Prometheus sent its Watchdog alert no longer than this before an end, it would have sent that alert in time, too.
+const ALIVE_AT_END: Duration = Duration::from_secs(60);
+/// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.
+const RESTORED_WITHIN: Duration = Duration::from_secs(3600);
+/// The Watchdog alert may be one evaluation behind other rules.
+const REPORT_LAG: Duration = Duration::from_secs(30);
+/// Right after a start of Prometheus its Watchdog alert lists nothing.
+const REPORT_WARM_UP: Duration = Duration::from_secs(120);
+/// How often an unknown alert is reviewed at least, for its reminders.
+const REVIEW: Duration = Duration::from_secs(10 * 60);
+
+impl State {
+    /// The Watchdog alerts of a sender.
+    pub(super) fn heartbeats(&self, context: &Context<'_>, source: &str) -> Heartbeats {
+        self.senders.get(source).map(|sender| sender.heartbeats(context.policy, context.at)).unwrap_or_default()
+    }
+
+    /// The groups of a sender with a firing alert of some kind.
+    pub(super) fn groups_with(&self, source: &str, is_wanted: impl Fn(&TrackedAlert) -> bool) -> Vec<GroupId> {
+        let groups = self.groups.iter().filter(|(_, group)| group.source == source && group.firing().any(&is_wanted));
+        groups.map(|(id, _)| id.clone()).collect()
+    }
+
+    /// Lets `judge` decide about each firing alert of some groups, and then reviews those that are in doubt.
+    pub(super) fn judge(
+        &mut self,
+        context: &mut Context<'_>,
+        ids: &[GroupId],
+        judge: impl Fn(&mut TrackedAlert, &mut Doubts),
+    ) {
+        let mut changed = Vec::new();
+        for id in ids {
+            let Some(mut group) = self.take_out(id) else { continue };
+            let (heartbeats, unknown) = (self.heartbeats(context, &group.source), group.unknown().count());
+            let mut doubts = Doubts::default();
+            for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
+                judge(alert, &mut doubts);
+                review(alert, &heartbeats, &mut doubts, context.at);
+            }
+            self.record_ends(&group, &doubts.ended().collect());
+            group.conclude(context, id, &doubts, &heartbeats);
+            changed.extend((group.unknown().count() != unknown).then(|| id.clone()));
+            self.put_back(context.policy, id.clone(), group);
+        }
+        // Only now, so that an alert is not announced because the one that explains it was judged first.
+        self.update_inhibitions_together(context, ids);
+        self.update_causes(context, &changed);
+    }
+
+    /// Reviews the alerts of some groups that are in doubt.
+    pub(super) fn review(&mut self, context: &mut Context<'_>, ids: &[GroupId]) {
+        self.judge(context, ids, |_, _| {});
+    }
+
+    /// Remembers ends, so that later webhooks about the same firings are recognised.
+    pub(super) fn record_ends(&mut self, group: &Group, keys: &BTreeSet<&AlertKey>) {
+        let Some(sender) = self.senders.get_mut(&group.source) else { return };
+        let ended = group.alerts.iter().filter(|alert| !alert.firing && keys.contains(&alert.key));
+        for alert in ended.filter(|alert| alert.certainty.is_some()) {
+            sender.ended.record(alert);
+        }
+    }
+
+    /// The message of a cause lists the alerts that are unknown, so it changes with them.
+    pub(super) fn update_causes(&mut self, context: &mut Context<'_>, changed: &[GroupId]) {
+        if changed.is_empty() {
+            return;
+        }
+        let causes = Causes::new(self);
+        let groups = changed.iter().filter_map(|id| self.groups.get_key_value(id));
+        let affected: BTreeSet<GroupId> = groups.filter_map(|(id, group)| causes.near(id, group)).cloned().collect();
+        for id in affected {
+            self.update_group(context.policy, &id, |group| group.record_state_change(context.at));
+        }
+    }
+
+    /// Applies what a Watchdog alert says about other alerts. Any that arrives may also settle one that was lost.
+    pub(super) fn apply_report(
+        &mut self,
+        context: &mut Context<'_>,
+        source: &str,
+        heartbeat: &Heartbeat,
+        report: Option<&Report<'_>>,
+    ) {
+        let at = context.at;
+        let is_listed = |alert: &TrackedAlert| {
+            alert.evidence_id().zip(report).is_some_and(|(id, report)| report.lines.contains_key(id))
+        };
+        let ids = self.groups_with(source, |alert| alert.doubt().is_some() || is_listed(alert));
+        self.judge(context, &ids, |alert, doubts| {
+            if let Some(report) = report.filter(|_| heartbeat.covers(alert)) {
+                read_report(alert, report, doubts, at);
+            }
+        });
+    }
+
+    /// All alerts of a sender are unknown while it is silent.
+    pub(super) fn doubt_silent_sender(&mut self, context: &mut Context<'_>, source: &str, since: Timestamp) {
+        let (at, ids) = (context.at, self.groups_with(source, |_| self.knows_unknown));
+        self.judge(context, &ids, |alert, doubts| {
+            if alert.doubt().is_none() {
+                doubts.raise(alert, Reason::SenderSilent, since.max(alert.received_at), at);
+            }
+            doubts.show(alert);
+        });
+    }
+
+    /// The sender is back. It still has its alerts, as far as is known.
+    pub(super) fn trust_sender(&mut self, context: &mut Context<'_>, source: &str) {
+        let is_affected =
+            |alert: &TrackedAlert| alert.doubt().is_some_and(|doubt| doubt.reason == Reason::SenderSilent);
+        let ids = self.groups_with(source, is_affected);
+        self.judge(context, &ids, |alert, doubts| {
+            if is_affected(alert) {
+                doubts.clear(alert);
+            }
+        });
+    }
+
+    /// A person closes the unknown alerts of a group.
+    pub(super) fn remove_unknown(&mut self, context: &mut Context<'_>, id: &GroupId) {
+        let at = context.at;
+        self.judge(context, std::slice::from_ref(id), |alert, doubts| {
+            if alert.is_unknown() {
+                alert.certainty_mut().by_person = true;
+                doubts.end(alert, (Ending::Removed, at), "a person has closed it", at);
+            }
+        });
+    }
+}
+
+/// Applies the line of a Watchdog alert about an alert, or that there is none.
+fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubts, at: Timestamp) {
+    let Some(line) = alert.evidence_id().map(|id| report.lines.get(id).copied()) else { return };
+    if report.evaluated < alert.evaluated().after(REPORT_LAG) || is_outdated(report.evaluated, alert.newest_evidence())
+    {
+        return;
+    }
+    let Some(line) = line else {
+        let is_complete = report.is_complete && report.evaluated.since(report.started) >= REPORT_WARM_UP;
+        if is_complete && alert.doubt().is_some_and(|doubt| doubt.reason == Reason::NoData) {
+            alert.certainty_mut().reported = report.evaluated;
+            doubts.clear(alert);
+        }
+        return;
+    };
+    let (ending, why) = match line.finding {
+        _ if line.evaluated <= alert.evaluated() => return,
+        Finding::Fault => return,
+        Finding::NoData => {
+            alert.certainty_mut().reported = report.evaluated;
+            return doubts.no_data(alert, line, at);
+        }
+        Finding::Healthy => (Ending::Recovered, "the Watchdog alert says that fresh data shows health"),
+        Finding::Removed => (Ending::Removed, "the Watchdog alert says that what it is about is gone"),
+        Finding::Expired => (Ending::NoLongerReported, "the Watchdog alert says that there was no data for days"),
+    };
+    alert.certainty_mut().reported = line.evaluated;
+    doubts.end(alert, (ending, line.evaluated), why, at);
+}
+
+/// Ends a lost alert once Prometheus would have sent it again, and shows a doubt that has lasted.
+fn review(alert: &mut TrackedAlert, heartbeats: &Heartbeats, doubts: &mut Doubts, at: Timestamp) {
+    let Some(doubt) = alert.doubt() else { return };
+    if doubt.reason == Reason::Lost
+        && let Some((end, why)) = end_of_lost(alert, doubt, heartbeats, at)
+    {
+        return doubts.end(alert, end, why, at);
+    }
+    // Only Prometheus knows whether data is still missing: Alertmanager does not say that it is back.
+    if doubt.reason != Reason::NoData && at.since(doubt.noticed_at) >= UNKNOWN_AFTER {
+        doubts.show(alert);
+    }
+}
+
+/// How and when a lost alert ended, and why that is known; `None` while it is not.
+fn end_of_lost(
+    alert: &TrackedAlert,
+    doubt: Doubt,
+    heartbeats: &Heartbeats,
+    at: Timestamp,
+) -> Option<((Ending, Timestamp), &'static str)> {
+    let not_reported = ((Ending::NoLongerReported, at), "Prometheus has run for minutes, and has not sent it again");
+    if alert.evidence_id().is_some() {
+        let since = |heartbeat: &Heartbeat| heartbeat.back_at.unwrap_or_default().max(doubt.noticed_at);
+        let has_waited = |heartbeat: &Heartbeat| heartbeat.arrived_at.since(since(heartbeat)) >= LONG_ENOUGH;
+        return heartbeats.running(alert).any(has_waited).then_some(not_reported);
+    }
+    let dropped_at = alert.certainty.as_ref()?.dropped_at.unwrap_or(at);
+    let was_alive = |heartbeat: &&Heartbeat| match heartbeat.evaluated {
+        Some(evaluated) if evaluated.after(ALIVE_AT_END) >= dropped_at => true,
+        _ => at.since(doubt.noticed_at) >= END_WAIT,
+    };
+    let heartbeat = heartbeats.steady(alert, at).find(was_alive)?;
+    if heartbeat.back_at.is_some_and(|back_at| back_at.since(doubt.noticed_at) >= RESTORED_WITHIN) {
+        return Some(not_reported);
+    }
+    Some(((Ending::Recovered, dropped_at), "the sender no longer has it, and its Prometheus runs"))
+}
+
+impl Group {
+    /// Records what was decided, closes the group if nothing fires, and sets the time of the next review.
+    fn conclude(&mut self, context: &mut Context<'_>, id: &GroupId, doubts: &Doubts, heartbeats: &Heartbeats) {
+        doubts.record(context, id, self);
+        if doubts.ended().next().is_some() && self.firing().next().is_none() && self.truncated_alerts == 0 {
+            self.close(context, id);
+        }
+        self.record_unknown(context, id);
+        // Alertmanager repeats no alert that it has lost.
+        let is_unrepeated = |alert: &TrackedAlert| {
+            alert.severity == Severity::Critical && alert.doubt().is_some_and(|doubt| doubt.reason != Reason::NoData)
+        };
+        let is_silenced = self.suppression.is_some_and(|suppression| suppression.lasts(context.at));
+        if self.unknown().any(is_unrepeated) && !is_silenced {
+            self.remind_if_due(context, id, "there is still no data");
+        }
+        self.review_at = self.next_review(heartbeats, context.at);
+    }
+
+    fn next_review(&self, heartbeats: &Heartbeats, at: Timestamp) -> Option<Timestamp> {
+        let times = |alert: &TrackedAlert| {
+            let doubt = alert.doubt().filter(|doubt| self.open && doubt.reason != Reason::NoData)?;
+            let waits = [END_WAIT, UNKNOWN_AFTER].map(|wait| doubt.noticed_at.after(wait));
+            let settled = heartbeats.running(alert).filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
+            waits.into_iter().chain(settled).chain([at.after(REVIEW)]).filter(|time| *time > at).min()
+        };
+        self.firing().filter_map(times).min()
+    }
+}

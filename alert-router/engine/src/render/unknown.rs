@@ -1,0 +1,75 @@
+//! The words for alerts that are unknown, and for those that ended without data that shows health.
+
+use std::cmp::Reverse;
+
+use super::content::Content;
+use crate::describe;
+use crate::notification::Notification;
+use crate::state::causes::{Causes, may_be_cause};
+use crate::state::certainty::{Ending, Reason};
+use crate::state::{Group, State, TrackedAlert};
+use crate::text::{cut, day_and_time};
+use crate::time::{Timestamp, Zone};
+
+/// How many unknown alerts the message of their cause names.
+const MAX_NAMED: usize = 5;
+
+/// `odin: no data since 02:10, last seen: pool tank SUSPENDED`, for the text `odin: pool tank SUSPENDED`.
+pub(super) fn no_data(text: &str, since: Timestamp, now: Timestamp, zone: &Zone) -> String {
+    last_seen(text, &format!("no data since {}", day_and_time(since, now, zone)))
+}
+
+/// `odin: removed, last seen: pool tank SUSPENDED`, for a group that has not recovered.
+pub(super) fn ended(group: &Group) -> String {
+    let ending = group.ending();
+    let alerts = group.alerts.iter().filter(|alert| alert.ending() == ending).collect();
+    last_seen(&describe::alerts_text(alerts), ending.word())
+}
+
+fn last_seen(text: &str, state: &str) -> String {
+    match describe::split_place(describe::without_advice(text)) {
+        ("", what) => format!("{state}, last seen: {what}"),
+        (place, what) => format!("{place}: {state}, last seen: {what}"),
+    }
+}
+
+/// What it means that a group is unknown, or has ended without a recovery.
+pub(super) fn description(group: &Group) -> Option<&'static str> {
+    if !group.open {
+        return match group.ending() {
+            Ending::Recovered => None,
+            Ending::Removed => Some("What this alert was about was removed. No data has shown that it is healthy."),
+            Ending::NoLongerReported => Some(
+                "Prometheus no longer reports this alert, and no data has shown that the fault is gone. Check it yourself.",
+            ),
+        };
+    }
+    group.unknown_since()?;
+    Some(match group.unknown().find_map(TrackedAlert::doubt)?.reason {
+        Reason::NoData => "Prometheus has no data about this, so the fault may still be there.",
+        Reason::Lost => "Prometheus has stopped sending this alert, so the fault may still be there.",
+        Reason::SenderSilent => "No alerts arrive from this sender, so the fault may still be there.",
+    })
+}
+
+/// Names the cause of a group that is unknown, and the unknown alerts of which a group is the cause.
+pub(super) fn add_causes(content: &mut Content, state: &State, notification: &Notification) {
+    let [notified] = notification.groups.as_slice() else { return };
+    let Some((id, group)) = state.groups.get_key_value(&notified.group) else { return };
+    if group.unknown().next().is_none() && !may_be_cause(group) {
+        return;
+    }
+    let causes = Causes::new(state);
+    if let Some(cause) = causes.of(id, group).and_then(|cause| state.groups.get(cause)) {
+        content.omissions.push(format!("Probable cause: {}", describe::subject(cause)));
+    }
+    let explained = state.groups.iter().filter(|(other, group)| causes.of(other, group) == Some(id));
+    let mut alerts: Vec<&TrackedAlert> = explained.flat_map(|(_, group)| group.unknown()).collect();
+    alerts.sort_by_key(|alert| (Reverse(alert.severity), alert.is_inhibited(), alert.started_at()));
+    let name = |alert: &&TrackedAlert| cut(&describe::short_text(alert), 60);
+    let mut names: Vec<String> = alerts.iter().take(MAX_NAMED).map(name).collect();
+    names.extend((alerts.len() > MAX_NAMED).then(|| format!("and {} more", alerts.len() - MAX_NAMED)));
+    if !names.is_empty() {
+        content.omissions.push(format!("No data about: {}", names.join(", ")));
+    }
+}

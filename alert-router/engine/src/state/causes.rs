@@ -1,0 +1,85 @@
+//! Why alerts are unknown: the alert that fires because their data is missing. It is derived from the groups when it is needed.
+
+use std::collections::BTreeMap;
+
+use super::{Group, OWN_SOURCE, State, TrackedAlert};
+use crate::describe;
+use crate::names::GroupId;
+
+/// The beginning of the label `about` of the alert about a silent sender.
+pub(crate) const SILENT: &str = "silent/";
+
+/// The alerts that say that data of a host is missing. One that explains more comes first.
+const CAUSES: [&str; 9] = [
+    "ExporterDown",
+    "KubeNodeDown",
+    "ScrapeFailing",
+    "RoleMissing",
+    "SourceLost",
+    "SourceBlocked",
+    "SourceStale",
+    "UpsSilent",
+    "BackupUnreadable",
+];
+
+/// The causes that fire.
+pub(crate) struct Causes<'a> {
+    by_sender: BTreeMap<&'a str, &'a GroupId>,
+    /// By sender and host, each with its place in [`CAUSES`].
+    by_host: BTreeMap<(&'a str, String), (usize, &'a GroupId)>,
+}
+
+impl<'a> Causes<'a> {
+    pub(crate) fn new(state: &'a State) -> Self {
+        let mut causes = Self { by_sender: BTreeMap::new(), by_host: BTreeMap::new() };
+        for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
+            for alert in group.firing().filter(|alert| !alert.is_unknown()) {
+                causes.add(id, group, alert);
+            }
+        }
+        causes
+    }
+
+    fn add(&mut self, id: &'a GroupId, group: &'a Group, alert: &'a TrackedAlert) {
+        if group.source == OWN_SOURCE {
+            let sender = alert.labels.get("about").and_then(|about| about.strip_prefix(SILENT));
+            return self.by_sender.extend(sender.map(|sender| (sender, id)));
+        }
+        let rank = CAUSES.iter().position(|name| alert.labels.get("alertname") == Some(name));
+        if let Some((rank, host)) = rank.and_then(|rank| Some((rank, describe::host(&alert.labels)?))) {
+            let known = self.by_host.entry((&group.source, host)).or_insert((rank, id));
+            *known = (*known).min((rank, id));
+        }
+    }
+
+    /// The group that explains why the alerts of another one are unknown.
+    pub(crate) fn of(&self, id: &GroupId, group: &Group) -> Option<&'a GroupId> {
+        group.unknown().next().filter(|_| group.open)?;
+        self.find(id, group, group.unknown())
+    }
+
+    /// The group that explains it, or did so, if alerts of another one are unknown, or were.
+    pub(crate) fn near(&self, id: &GroupId, group: &Group) -> Option<&'a GroupId> {
+        self.find(id, group, group.alerts.iter())
+    }
+
+    fn find<'g>(
+        &self,
+        id: &GroupId,
+        group: &Group,
+        mut alerts: impl Iterator<Item = &'g TrackedAlert>,
+    ) -> Option<&'a GroupId> {
+        let of_host = |alert: &TrackedAlert| {
+            let host = describe::host(&alert.labels)?;
+            self.by_host.get(&(group.source.as_str(), host)).map(|(_, cause)| *cause)
+        };
+        let of_sender = self.by_sender.get(group.source.as_str()).copied();
+        of_sender.or_else(|| alerts.find_map(of_host)).filter(|cause| *cause != id)
+    }
+}
+
+/// Whether a group may be the cause of others.
+pub(crate) fn may_be_cause(group: &Group) -> bool {
+    let is_cause = |alert: &TrackedAlert| alert.labels.get("alertname").is_some_and(|name| CAUSES.contains(&name));
+    group.open && (group.source == OWN_SOURCE || group.firing().any(is_cause))
+}

@@ -1,0 +1,68 @@
+//! The alerts of a sender that ended lately. The engine may end an alert before Alertmanager does, or without it, so webhooks about
+//! it still arrive.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use super::TrackedAlert;
+use super::heartbeat::is_outdated;
+use crate::time::Timestamp;
+use crate::webhook::evidence::{Evidence, Finding};
+use crate::webhook::{Alert, Status};
+
+/// The most alerts that are stored.
+const MAX_ENDED: usize = 512;
+
+/// The last end of each alert, by fingerprint.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct EndedAlerts(BTreeMap<String, Ended>);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+struct Ended {
+    /// The `startsAt` of the sender.
+    starts_at: Timestamp,
+    /// The time of the newest evidence about it.
+    evaluated: Timestamp,
+    /// A person has closed it.
+    by_person: bool,
+}
+
+impl EndedAlerts {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Remembers an end. If there are too many, the oldest is forgotten, and last one that a person made.
+    pub(crate) fn record(&mut self, alert: &TrackedAlert) {
+        if self.0.len() >= MAX_ENDED {
+            let oldest = self.0.iter().min_by_key(|(_, ended)| (ended.by_person, ended.evaluated.max(ended.starts_at)));
+            if let Some(fingerprint) = oldest.map(|(fingerprint, _)| fingerprint.clone()) {
+                self.0.remove(&fingerprint);
+            }
+        }
+        let by_person = alert.certainty.as_ref().is_some_and(|certainty| certainty.by_person);
+        let ended = Ended { starts_at: alert.senders_start(), evaluated: alert.newest_evidence(), by_person };
+        self.0.insert(alert.key.fingerprint.clone(), ended);
+    }
+
+    /// The alert fires again.
+    pub(crate) fn forget(&mut self, fingerprint: &str) {
+        self.0.remove(fingerprint);
+    }
+
+    /// Whether a webhook says nothing about an alert that is newer than its end.
+    pub(crate) fn is_over(&self, alert: &Alert) -> bool {
+        let Some(ended) = self.0.get(&alert.fingerprint) else { return false };
+        let is_same_firing = alert.starts_at == ended.starts_at;
+        let Some(evidence) = Evidence::of(alert) else { return is_same_firing && alert.status == Status::Resolved };
+        let was_seen_since = evidence.finding == Finding::Fault || evidence.last_seen > ended.evaluated;
+        let is_older = evidence.evaluated == ended.evaluated || is_outdated(evidence.evaluated, ended.evaluated);
+        match alert.status {
+            _ if ended.by_person && !was_seen_since => true,
+            Status::Resolved => is_same_firing || is_older,
+            Status::Firing => is_same_firing && is_older,
+        }
+    }
+}

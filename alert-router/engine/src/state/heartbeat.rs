@@ -1,0 +1,131 @@
+//! The Watchdog alerts of a sender, one for each Prometheus behind it. They show whether an alert can have ended because its
+//! Prometheus stopped.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::{PackedLabels, SenderState, TrackedAlert};
+use crate::describe::REPLICA_LABELS;
+use crate::policy::Policy;
+use crate::time::Timestamp;
+use crate::webhook::evidence::Report;
+use crate::webhook::{Alert, Status};
+
+/// How long Prometheus must run until an alert that it forgot fires again. It restores a `for` of ten minutes or more.
+pub(crate) const LONG_ENOUGH: Duration = Duration::from_secs(15 * 60);
+/// The most Watchdog alerts of one sender that are stored.
+const MAX_HEARTBEATS: usize = 16;
+/// A Watchdog alert that is overdue for this long was removed.
+const REMOVED_AFTER: Duration = Duration::from_secs(24 * 3600);
+/// Evidence that is older than known evidence by more than this is no late copy: the clock of Prometheus was set back.
+const LATE_COPY: Duration = Duration::from_secs(15 * 60);
+
+/// Whether evidence of this time must not undo what is known.
+pub(crate) fn is_outdated(evaluated: Timestamp, known: Timestamp) -> bool {
+    evaluated < known && known.since(evaluated) < LATE_COPY
+}
+
+/// One Watchdog alert.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Heartbeat {
+    labels: PackedLabels,
+    /// When its Prometheus started, by the sender's clock.
+    started: Timestamp,
+    /// The time of its newest evidence, by the sender's clock.
+    pub(crate) evaluated: Option<Timestamp>,
+    /// When it last arrived firing.
+    pub(crate) arrived_at: Timestamp,
+    /// When it came back after an interruption; `None` if none was seen.
+    pub(crate) back_at: Option<Timestamp>,
+    has_ended: bool,
+}
+
+impl Heartbeat {
+    /// Whether it may come from the same Prometheus as an alert, or from a replica of it: their external labels agree.
+    pub(crate) fn covers(&self, alert: &TrackedAlert) -> bool {
+        let is_external = |name: &str| !["alertname", "severity"].contains(&name) && !REPLICA_LABELS.contains(&name);
+        let mut external = self.labels.iter().filter(|(name, _)| is_external(name));
+        external.all(|(name, value)| alert.labels.get(name).is_none_or(|own| own == value))
+    }
+
+    /// Moves the times by the router's clock.
+    pub(crate) fn shift(&mut self, by_ms: i64) {
+        self.arrived_at = self.arrived_at.shifted(by_ms);
+        self.back_at = self.back_at.map(|at| at.shifted(by_ms));
+    }
+}
+
+/// The Watchdog alerts of a sender at one time.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Heartbeats {
+    /// Each with whether it still arrives.
+    all: Vec<(Heartbeat, bool)>,
+}
+
+impl Heartbeats {
+    /// Whether the Prometheus of an alert has sent a Watchdog alert lately.
+    pub(crate) fn watch(&self, alert: &TrackedAlert) -> bool {
+        self.all.iter().any(|(heartbeat, _)| heartbeat.covers(alert))
+    }
+
+    /// Those of the Prometheus of an alert that still arrive. Only this project's shows a short restart, so it is preferred.
+    pub(crate) fn running<'a>(&'a self, alert: &'a TrackedAlert) -> impl Iterator<Item = &'a Heartbeat> {
+        let covering = || self.all.iter().filter(|(heartbeat, runs)| *runs && heartbeat.covers(alert));
+        let has_evidence = covering().any(|(heartbeat, _)| heartbeat.evaluated.is_some());
+        let preferred = covering().filter(move |(heartbeat, _)| heartbeat.evaluated.is_some() == has_evidence);
+        preferred.map(|(heartbeat, _)| heartbeat)
+    }
+
+    /// Those that run, and have done so since the alert began or for long enough.
+    pub(crate) fn steady<'a>(&'a self, alert: &'a TrackedAlert, at: Timestamp) -> impl Iterator<Item = &'a Heartbeat> {
+        let is_settled = move |back_at: Timestamp| alert.senders_start() >= back_at || at.since(back_at) >= LONG_ENOUGH;
+        self.running(alert).filter(move |heartbeat| heartbeat.back_at.is_none_or(is_settled))
+    }
+}
+
+impl SenderState {
+    /// Its Watchdog alerts at `at`.
+    pub(crate) fn heartbeats(&self, policy: &Policy, at: Timestamp) -> Heartbeats {
+        let timeout = self.watchdog_timeout(policy);
+        let recent = self.heartbeats.iter().filter(|known| at.since(known.arrived_at) < timeout + REMOVED_AFTER);
+        let runs = |known: &Heartbeat| !known.has_ended && at.since(known.arrived_at) < timeout;
+        Heartbeats { all: recent.map(|known| (known.clone(), runs(known))).collect() }
+    }
+
+    /// Records a Watchdog alert, firing or resolved. Returns it if it fires and is no late copy.
+    pub(crate) fn record_heartbeat(
+        &mut self,
+        watchdog: &Alert,
+        report: Option<&Report<'_>>,
+        policy: &Policy,
+        at: Timestamp,
+    ) -> Option<Heartbeat> {
+        let timeout = self.watchdog_timeout(policy);
+        let mut new = Heartbeat {
+            labels: PackedLabels::new(watchdog.labels.iter().map(|(name, value)| (name.as_str(), value.as_str()))),
+            started: report.map_or(watchdog.starts_at, |report| report.started),
+            evaluated: report.map(|report| report.evaluated),
+            arrived_at: at,
+            back_at: None,
+            has_ended: watchdog.status == Status::Resolved,
+        };
+        // Another project's Watchdog alert may have the same labels.
+        let is_same = |known: &Heartbeat| known.labels == new.labels && known.evaluated.is_some() == report.is_some();
+        if let Some(index) = self.heartbeats.iter().position(is_same) {
+            let known = &self.heartbeats[index];
+            if new.evaluated.zip(known.evaluated).is_some_and(|(new, known)| is_outdated(new, known)) {
+                return None;
+            }
+            let was_away = known.has_ended || at.since(known.arrived_at) >= timeout;
+            // Two Alertmanagers may disagree about the start.
+            let has_restarted = new.started > known.started;
+            new.back_at = if was_away || has_restarted { Some(at) } else { known.back_at };
+            new.started = if was_away { new.started } else { new.started.max(known.started) };
+            self.heartbeats.remove(index);
+        }
+        self.heartbeats.push(new.clone());
+        self.heartbeats.drain(..self.heartbeats.len().saturating_sub(MAX_HEARTBEATS));
+        (!new.has_ended).then_some(new)
+    }
+}

@@ -1,0 +1,159 @@
+//! The annotation `evidence`, in which this project's rules say what Prometheus saw last (rules/README.md).
+//!
+//! An alert has one line, `STATE EVALUATED LAST_SEEN ID`. The Watchdog alert begins with `running EVALUATED STARTED Watchdog`, and
+//! then has such a line for each alert that has no data or ended lately. Times are whole seconds by the clock of Prometheus.
+
+use std::collections::BTreeMap;
+
+use super::Alert;
+use crate::time::Timestamp;
+
+/// The name of the annotation.
+pub(crate) const ANNOTATION: &str = "evidence";
+/// The most bytes of it that are read. The Watchdog alert has up to 201 lines.
+pub(super) const MAX_BYTES: usize = 128 << 10;
+/// The rule of the Watchdog alert lists no more alerts without data than this.
+const MAX_WITHOUT_DATA: usize = 100;
+/// The longest id, in bytes.
+const MAX_ID: usize = 1024;
+/// The first second of the year 3000.
+const MAX_SECONDS: i64 = 32_503_680_000;
+
+/// What an evaluation of a rule found.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Finding {
+    Fault,
+    /// Neither the fault nor health.
+    NoData,
+    Healthy,
+    /// The thing is gone from a source that works.
+    Removed,
+    /// There was no data for days.
+    Expired,
+}
+
+/// One line.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Evidence<'a> {
+    pub(crate) finding: Finding,
+    pub(crate) evaluated: Timestamp,
+    /// When the fault was last seen.
+    pub(crate) last_seen: Timestamp,
+    pub(crate) id: &'a str,
+}
+
+impl<'a> Evidence<'a> {
+    /// The evidence of an alert; `None` if it has none that can be read.
+    pub(crate) fn of(alert: &'a Alert) -> Option<Self> {
+        Self::read(alert.annotations.get(ANNOTATION)?).filter(|evidence| !evidence.id.contains('\n'))
+    }
+
+    fn read(line: &'a str) -> Option<Self> {
+        let (word, evaluated, last_seen, id) = fields(line)?;
+        let finding = match word {
+            "fault" => Finding::Fault,
+            "no_data" => Finding::NoData,
+            "healthy" => Finding::Healthy,
+            "removed" => Finding::Removed,
+            "expired" => Finding::Expired,
+            _ => return None,
+        };
+        Some(Self { finding, evaluated, last_seen: last_seen.min(evaluated), id })
+    }
+}
+
+/// The evidence of the Watchdog alert.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Report<'a> {
+    pub(crate) evaluated: Timestamp,
+    /// When this process of Prometheus began to evaluate the rule.
+    pub(crate) started: Timestamp,
+    /// The lines by id.
+    pub(crate) lines: BTreeMap<&'a str, Evidence<'a>>,
+    /// An alert that is not among the lines has data.
+    pub(crate) is_complete: bool,
+}
+
+impl<'a> Report<'a> {
+    /// The report of a Watchdog alert; `None` if it has none that can be read.
+    pub(crate) fn of(watchdog: &'a Alert) -> Option<Self> {
+        let text = watchdog.annotations.get(ANNOTATION)?;
+        // What is left of the last line of a cut text may be the id of another alert.
+        let whole = if text.ends_with('…') { text.rsplit_once('\n')?.0 } else { text };
+        let mut lines = whole.lines().filter(|line| !line.trim().is_empty());
+        let ("running", evaluated, started, _) = fields(lines.next()?)? else { return None };
+        let is_complete = whole.len() == text.len();
+        let mut report = Self { evaluated, started: started.min(evaluated), lines: BTreeMap::new(), is_complete };
+        lines.for_each(|line| report.add(line));
+        let without_data = report.lines.values().filter(|line| line.finding == Finding::NoData).count();
+        report.is_complete &= without_data < MAX_WITHOUT_DATA;
+        Some(report)
+    }
+
+    /// Of two lines about one alert, the one by which it is still open counts.
+    fn add(&mut self, line: &'a str) {
+        let Some(evidence) = Evidence::read(line) else {
+            self.is_complete = false;
+            return;
+        };
+        let known = self.lines.entry(evidence.id).or_insert(evidence);
+        if matches!(evidence.finding, Finding::Fault | Finding::NoData) {
+            *known = evidence;
+        }
+    }
+}
+
+/// A word, two times, and the rest of the line.
+fn fields(line: &str) -> Option<(&str, Timestamp, Timestamp, &str)> {
+    let time = |text: &str| text.parse().ok().filter(|secs| (0..MAX_SECONDS).contains(secs)).map(Timestamp::from_secs);
+    let mut fields = line.trim().splitn(4, ' ');
+    let (word, first, second) = (fields.next()?, time(fields.next()?)?, time(fields.next()?)?);
+    Some((word, first, second, fields.next().filter(|id| id.len() <= MAX_ID)?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn with(text: &str) -> Alert {
+        Alert { annotations: [(ANNOTATION.to_owned(), text.to_owned())].into(), ..Alert::default() }
+    }
+
+    #[test]
+    fn an_id_is_the_rest_of_the_line() {
+        let [evaluated, last_seen] = [500, 200].map(Timestamp::from_secs);
+        let wanted = Evidence { finding: Finding::NoData, evaluated, last_seen, id: "BackupLost/critical/my photos" };
+        assert_eq!(Evidence::of(&with("no_data 500 200 BackupLost/critical/my photos\n")), Some(wanted));
+    }
+
+    #[test]
+    fn a_broken_line_is_no_evidence() {
+        let long = format!("fault 1 1 {}", "x".repeat(MAX_ID + 1));
+        let broken = ["", "fault 1 1", "fault 1 1 ", "Fault 1 1 a", "fault -1 1 a", "fault 1.7e+09 1 a", &long];
+        for text in broken.into_iter().chain(["fault 99999999999999 1 a", "fault 1 1 a\nhealthy 2 2 b", "<no value>"]) {
+            assert_eq!(Evidence::of(&with(text)), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_report_is_complete_only_if_nothing_can_be_missing() {
+        let read = |lines: &str| {
+            let watchdog = with(&format!("running 900 100 Watchdog\n{lines}"));
+            Report::of(&watchdog).map(|report| (report.lines.len(), report.is_complete))
+        };
+        let many = |count| (0..count).map(|number| format!("no_data 900 800 {number}\n")).collect::<String>();
+        assert_eq!(read("\n  no_data 900 800 a\nhealthy 850 850 b\n"), Some((2, true)));
+        assert_eq!(read("no_data 900 800 a\nerror in a template"), Some((1, false)));
+        assert_eq!(read("no_data 900 800 a\nhealthy 850 850 b…"), Some((1, false)));
+        assert_eq!([read(&many(99)), read(&many(100))], [Some((99, true)), Some((100, false))]);
+        assert_eq!(Report::of(&with("healthy 850 850 b")), None);
+    }
+
+    #[test]
+    fn of_two_lines_about_an_alert_the_open_one_counts() {
+        for lines in ["no_data 9 8 a\nhealthy 9 9 a", "healthy 9 9 a\nno_data 9 8 a"] {
+            let watchdog = with(&format!("running 9 1 Watchdog\n{lines}"));
+            assert_eq!(Report::of(&watchdog).unwrap().lines["a"].finding, Finding::NoData);
+        }
+    }
+}
