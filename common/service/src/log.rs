@@ -4,7 +4,7 @@
 //! of its own writes the lines from a bounded queue. When the queue is full, lines are dropped and the next line says how many.
 //! Spans of `tracing` are not supported.
 
-use std::io::Write as _;
+use std::io::Write;
 use std::str::FromStr;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
@@ -70,7 +70,7 @@ impl Subscriber for Lines {
     }
 
     fn event(&self, event: &Event<'_>) {
-        QUEUE.get_or_init(Queue::start).push(line::render(self.format, Timestamp::now(), event));
+        QUEUE.get_or_init(|| Queue::start(self.format)).push(line::render(self.format, Timestamp::now(), event));
     }
 
     fn new_span(&self, _: &span::Attributes<'_>) -> span::Id {
@@ -98,12 +98,12 @@ struct Queue {
 
 impl Queue {
     /// A queue and its thread. If the thread cannot be started, nothing is logged.
-    fn start() -> Queue {
+    fn start(format: Format) -> Queue {
         let (entries, waiting) = sync_channel(LINES);
         let dropped = Arc::new(AtomicU64::new(0));
         let lost = Arc::clone(&dropped);
         let thread = thread::Builder::new().name("log".into());
-        let _ = thread.spawn(move || write_all(&waiting, &lost));
+        let _ = thread.spawn(move || write_all(&waiting, &lost, format, &mut std::io::stderr()));
         Queue { entries, dropped }
     }
 
@@ -134,17 +134,13 @@ impl Queue {
     }
 }
 
-fn write_all(waiting: &Receiver<Entry>, dropped: &AtomicU64) {
+fn write_all(waiting: &Receiver<Entry>, dropped: &AtomicU64, format: Format, out: &mut impl Write) {
     while let Ok(entry) = waiting.recv() {
-        let mut out = std::io::stderr().lock();
         match entry {
             Entry::Line(line) => {
                 let lost = dropped.swap(0, Ordering::Relaxed);
                 if lost > 0 {
-                    let _ = writeln!(
-                        out,
-                        "level=warn msg=\"log lines dropped because standard error was blocked\" lines={lost}"
-                    );
+                    let _ = out.write_all(line::dropped(format, Timestamp::now(), lost).as_bytes());
                 }
                 let _ = out.write_all(line.as_bytes());
             }
@@ -163,6 +159,18 @@ mod tests {
         assert_eq!(lines.max_level_hint(), Some(tracing::level_filters::LevelFilter::INFO));
         assert_eq!("json".parse(), Ok(Format::Json));
         assert_eq!("xml".parse::<Format>(), Err("expected `logfmt` or `json`"));
+    }
+
+    #[test]
+    fn dropped_lines_are_reported_in_the_format_of_the_log() {
+        let (entries, waiting) = sync_channel(1);
+        entries.send(Entry::Line("{}\n".into())).unwrap();
+        drop(entries);
+        let mut out = Vec::new();
+        write_all(&waiting, &AtomicU64::new(3), Format::Json, &mut out);
+        let out = String::from_utf8(out).unwrap();
+        let end = r#"Z","level":"warn","msg":"log lines dropped because standard error was blocked","lines":"3"}"#;
+        assert!(out.starts_with(r#"{"ts":""#) && out.ends_with(&format!("{end}\n{{}}\n")), "{out}");
     }
 
     #[test]

@@ -8,10 +8,13 @@ use serde::de::{self, Deserialize, Deserializer, Visitor};
 /// Units of time, largest first, in seconds.
 const TIMES: [(&str, u64); 4] = [("d", 86_400), ("h", 3600), ("m", 60), ("s", 1)];
 
+/// Units that are read, as in Prometheus, but written as days.
+const LONG_TIMES: [(&str, u64); 2] = [("y", 365 * 86_400), ("w", 7 * 86_400)];
+
 /// Units of size, largest first, in bytes.
 const SIZES: [(&str, u64); 3] = [("GiB", 1 << 30), ("MiB", 1 << 20), ("KiB", 1 << 10)];
 
-/// A time written as `90s`, `5m`, `1h30m` or `2d`, from `MIN` to `MAX` seconds.
+/// A time written as `90s`, `5m`, `1h30m`, `2d` or `1w`, from `MIN` to `MAX` seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Span<const MIN: u64, const MAX: u64>(u64);
 
@@ -110,7 +113,7 @@ impl<const MIN: u64, const MAX: u64> Visitor<'_> for SizeText<MIN, MAX> {
 fn parse_time(text: &str) -> Option<u64> {
     let mut rest = text;
     let mut seconds = 0_u64;
-    for (unit, worth) in TIMES {
+    for (unit, worth) in LONG_TIMES.into_iter().chain(TIMES) {
         let digits = rest.len() - rest.trim_start_matches(|letter: char| letter.is_ascii_digit()).len();
         if let Some(after) = rest[digits..].strip_prefix(unit) {
             seconds = seconds.checked_add(rest[..digits].parse::<u64>().ok()?.checked_mul(worth)?)?;
@@ -169,7 +172,8 @@ mod tests {
     #[test]
     fn times_are_read_strictly() {
         let good = [("90s", 90), ("5m", 300), ("1h30m", 5400), ("2d", 172_800), ("0s", 0), ("1d1h1m1s", 90_061)];
-        for (text, seconds) in good {
+        let long = [("1w", 604_800), ("2w3d", 1_468_800), ("1y", 31_536_000)];
+        for (text, seconds) in good.into_iter().chain(long) {
             assert_eq!(parse_time(text), Some(seconds), "{text}");
         }
         for text in ["", "90", "s", "5 m", "-5m", "1.5h", "30m1h", "5m5m", "5ms", "5min", "ü", "99999999999999999999s"]

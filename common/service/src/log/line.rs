@@ -19,9 +19,22 @@ pub(super) fn render(format: Format, now: Timestamp, event: &Event<'_>) -> Strin
     let level = event.metadata().level().as_str().to_ascii_lowercase();
     let mut pairs = vec![("ts", rfc3339(now.unix)), ("level", level), ("msg", parts.message)];
     pairs.extend(parts.fields);
+    written(format, &pairs)
+}
+
+/// The line that says how many lines were dropped.
+pub(super) fn dropped(format: Format, now: Timestamp, lines: u64) -> String {
+    let message = "log lines dropped because standard error was blocked".to_owned();
+    written(
+        format,
+        &[("ts", rfc3339(now.unix)), ("level", "warn".into()), ("msg", message), ("lines", lines.to_string())],
+    )
+}
+
+fn written(format: Format, pairs: &[(&str, String)]) -> String {
     match format {
-        Format::Logfmt => logfmt(&pairs),
-        Format::Json => json(&pairs),
+        Format::Logfmt => logfmt(pairs),
+        Format::Json => json(pairs),
     }
 }
 
