@@ -13,9 +13,18 @@ login: true
 
 # Prometheus: the page /wall then shows pools, hosts and backups, too.
 prometheus: http://127.0.0.1:9090
+# Only if it asks for a password or a token, or has a certificate of your own authority.
+prometheus_access:
+  basic_auth:
+    username: gjallarhorn
+    password_file: /etc/gjallarhorn/prometheus-password
+  extra_root_file: /etc/gjallarhorn/ca.pem
 
 # Every Alertmanager that sends here. The router compares its alerts with theirs, and corrects what a restart has lost.
 alertmanagers: ["http://127.0.0.1:9093"]
+# The same keys as in prometheus_access.
+alertmanager_access:
+  bearer_token_file: /etc/gjallarhorn/alertmanager-token
 
 # Keep the journal on another disk, better on another machine, than the pool that is monitored.
 state_dir: /var/lib/gjallarhorn-router
@@ -47,7 +56,7 @@ mail:
   server:
     host: mail.example.org
     port: 587
-    tls: starttls # or `tls` (465), or `none` (this machine only)
+    tls: starttls # or `tls` (the default on port 465), or `none` (this machine only)
     username: alerts@example.org
     password_file: /etc/gjallarhorn/mail-password
     hello: router.example.org
@@ -97,6 +106,8 @@ retention:
 heartbeat:
   url_file: /etc/gjallarhorn/heartbeat-url
   every: 1m
+  allow_http: false # true: http:// also to the internet; in the local network it is always allowed
+  extra_root_file: /etc/gjallarhorn/ca.pem
 
 # The defaults:
 # listen: ["127.0.0.1:19193"]

@@ -1,12 +1,15 @@
 //! The API of all Alertmanagers that send to this router.
 
 use anyhow::{Context as _, Result, anyhow, bail};
-use gjallarhorn_client::{Client, Method, Request, Response, Settings};
+use gjallarhorn_client::{Response, Settings};
 use gjallarhorn_engine::{Labels, Timestamp};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
+use crate::api::Api;
+use crate::config::{Access, Config};
+use crate::secrets::Credentials;
 use crate::serve::compare::{Answer, Group, Silence};
 
 /// The largest answer.
@@ -15,8 +18,7 @@ const LIMIT_BYTES: usize = 16 << 20;
 /// The Alertmanagers of the configuration.
 #[derive(Clone, Debug)]
 pub struct Alertmanagers {
-    client: Client,
-    urls: Vec<String>,
+    servers: Vec<Api>,
 }
 
 /// The id of a new silence.
@@ -28,18 +30,27 @@ struct Created {
 }
 
 impl Alertmanagers {
-    /// The Alertmanagers at these URLs; `None` if there is none.
+    /// The Alertmanagers at these URLs, which need no password; `None` if there is none.
     ///
     /// # Errors
-    /// No client can be made.
+    /// A URL is invalid.
     pub fn new(urls: &[String]) -> Result<Option<Alertmanagers>> {
-        if urls.is_empty() {
-            return Ok(None);
-        }
-        // Most servers in a home network have no TLS. No secret is sent to them.
-        let settings = Settings { plain_anywhere: true, body_limit: LIMIT_BYTES, ..Settings::default() };
-        let urls = urls.iter().map(|url| url.trim_end_matches('/').to_owned()).collect();
-        Ok(Some(Alertmanagers { client: Client::new(settings)?, urls }))
+        Alertmanagers::with_access(urls, &Access::default(), &Credentials::default())
+    }
+
+    /// The Alertmanagers of a configuration; `None` if there is none.
+    ///
+    /// # Errors
+    /// A URL or the certificate is invalid.
+    pub fn of(config: &Config, credentials: &Credentials) -> Result<Option<Alertmanagers>> {
+        Alertmanagers::with_access(&config.alertmanagers, &config.alertmanager_access, credentials)
+    }
+
+    fn with_access(urls: &[String], access: &Access, credentials: &Credentials) -> Result<Option<Alertmanagers>> {
+        let limits = Settings { body_limit: LIMIT_BYTES, ..Settings::default() };
+        let servers = urls.iter().map(|url| Api::new(url, access, credentials, limits.clone()));
+        let servers: Vec<Api> = servers.collect::<Result<_, _>>().context("alertmanagers")?;
+        Ok((!servers.is_empty()).then_some(Alertmanagers { servers }))
     }
 
     /// The alerts of all Alertmanagers.
@@ -48,12 +59,12 @@ impl Alertmanagers {
     /// One does not answer. Each may have alerts that the others lack.
     pub async fn ask(&self) -> Result<Answer> {
         let mut all = Answer::default();
-        for url in &self.urls {
-            all.groups.extend(self.get::<Vec<Group>>(&format!("{url}/api/v2/alerts/groups")).await?);
+        for server in &self.servers {
+            all.groups.extend(get::<Vec<Group>>(server, "/api/v2/alerts/groups").await?);
         }
         if all.has_silenced() {
-            for url in &self.urls {
-                all.silences.extend(self.get::<Vec<Silence>>(&format!("{url}/api/v2/silences")).await?);
+            for server in &self.servers {
+                all.silences.extend(get::<Vec<Silence>>(server, "/api/v2/silences").await?);
             }
         }
         Ok(all)
@@ -65,8 +76,8 @@ impl Alertmanagers {
     /// None does.
     pub(crate) async fn ask_any(&self) -> Result<Answer> {
         let (mut all, mut failure) = (None::<Answer>, anyhow!("there is no Alertmanager"));
-        for url in &self.urls {
-            match self.get::<Vec<Group>>(&format!("{url}/api/v2/alerts/groups")).await {
+        for server in &self.servers {
+            match get::<Vec<Group>>(server, "/api/v2/alerts/groups").await {
                 Ok(groups) => all.get_or_insert_default().groups.extend(groups),
                 Err(error) => failure = error,
             }
@@ -89,27 +100,25 @@ impl Alertmanagers {
             "comment": "made with the link in a message",
         });
         let mut failure = None;
-        for url in &self.urls {
-            let request = Request::new(Method::POST, &format!("{url}/api/v2/silences"))?;
-            let request = request.header("content-type", "application/json")?.body(silence.to_string());
-            match self.send(request).await {
+        for server in &self.servers {
+            match server.post("/api/v2/silences", silence.to_string()).await.map_err(Into::into).and_then(accepted) {
                 Ok(response) => return Ok(serde_json::from_slice::<Created>(&response.body)?.id),
                 Err(error) => failure = Some(error),
             }
         }
         Err(failure.context("there is no Alertmanager")?)
     }
+}
 
-    async fn get<T: DeserializeOwned>(&self, url: &str) -> Result<T> {
-        let response = self.send(Request::new(Method::GET, url)?).await?;
-        serde_json::from_slice(&response.body).with_context(|| format!("read the answer of {url}"))
-    }
+async fn get<T: DeserializeOwned>(server: &Api, path: &str) -> Result<T> {
+    let response = accepted(server.get(path).await?)?;
+    serde_json::from_slice(&response.body).with_context(|| format!("read the answer of {}{path}", server.url()))
+}
 
-    async fn send(&self, request: Request) -> Result<Response> {
-        let response = self.client.send(request).await?;
-        if response.status != 200 {
-            bail!("Alertmanager answered with status {}", response.status);
-        }
-        Ok(response)
+fn accepted(response: Response) -> Result<Response> {
+    match response.status {
+        200 => Ok(response),
+        status @ (401 | 403) => bail!("Alertmanager answered with status {status}; see `alertmanager_access`"),
+        status => bail!("Alertmanager answered with status {status}"),
     }
 }

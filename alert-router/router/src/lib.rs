@@ -6,6 +6,7 @@
 //! puts the parts together, [`verbs`] is the command line.
 
 pub mod alertmanagers;
+pub mod api;
 pub mod clock;
 pub mod config;
 pub mod endpoint;

@@ -15,7 +15,7 @@ use gjallarhorn_service::secret::{Environment, Secret, SecretFile, environment, 
 const PEM_BYTES: usize = 256 * 1024;
 
 /// What it takes to connect to the targets, read before the event loop starts.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Credentials {
     /// The secrets.
     pub secrets: Arc<Secrets>,
@@ -38,6 +38,13 @@ impl Credentials {
     #[must_use]
     pub fn certificate(&self, path: Option<&Path>) -> Option<Vec<u8>> {
         self.certificates.get(path?).cloned()
+    }
+}
+
+/// Secrets without certificates.
+impl From<Arc<Secrets>> for Credentials {
+    fn from(secrets: Arc<Secrets>) -> Credentials {
+        Credentials { secrets, certificates: Arc::default() }
     }
 }
 

@@ -6,17 +6,16 @@ use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use bytes::Bytes;
-use http_body_util::{BodyExt as _, Full, Limited};
+use http_body_util::{BodyExt as _, Limited};
 use hyper::body::{Body as _, Incoming};
 use hyper::header::HeaderValue;
-use rustls::ClientConfig;
 use tokio::time::Instant;
 
-use crate::connect::{Sender, connect, within};
+use crate::connect::{Connection, Wire, connect, within};
 use crate::error::{Error, ErrorKind, Stage, innermost};
 use crate::message::{Peer, Request, Response};
-use crate::tls::{self, Identity};
+use crate::proxy::Proxies;
+use crate::tls::{Identity, Tls};
 
 /// Settings of a client.
 #[derive(Clone, Debug)]
@@ -25,7 +24,7 @@ pub struct Settings {
     pub deadline: Duration,
     /// The largest body of a response, in bytes.
     pub body_limit: usize,
-    /// Additional root certificates (PEM).
+    /// Additional root certificates, or the self-signed certificate of the server (PEM).
     pub extra_roots: Option<Vec<u8>>,
     /// Accepts only this certificate (PEM), whoever signed it and whatever its name: that of a server on this machine.
     pub only_certificate: Option<Vec<u8>>,
@@ -33,8 +32,12 @@ pub struct Settings {
     pub identity: Option<Identity>,
     /// Allows `http://` to this machine: 127.0.0.0/8, `::1` and `localhost`.
     pub plain_loopback: bool,
+    /// Allows `http://` to this machine and to private addresses.
+    pub plain_local: bool,
     /// Allows `http://` to every host: only for servers in the local network whose URL and responses are not secret.
     pub plain_anywhere: bool,
+    /// The proxies for hosts on the internet.
+    pub proxies: Proxies,
     /// How long an idle connection is kept open.
     pub idle: Duration,
     /// The header `User-Agent`.
@@ -50,7 +53,9 @@ impl Default for Settings {
             only_certificate: None,
             identity: None,
             plain_loopback: false,
+            plain_local: false,
             plain_anywhere: false,
+            proxies: Proxies::default(),
             idle: Duration::from_secs(60),
             user_agent: concat!("gjallarhorn/", env!("CARGO_PKG_VERSION")).to_owned(),
         }
@@ -66,7 +71,7 @@ pub struct Client {
 struct Shared {
     settings: Settings,
     user_agent: HeaderValue,
-    tls: Arc<ClientConfig>,
+    tls: Tls,
     pool: Pool,
 }
 
@@ -82,7 +87,7 @@ impl Client {
     /// # Errors
     /// `unusable`: invalid root certificates, client certificate, key or user agent.
     pub fn new(settings: Settings) -> Result<Client, Error> {
-        let tls = tls::config(&settings)?;
+        let tls = Tls::for_http(&settings)?;
         let user_agent = HeaderValue::from_str(&settings.user_agent);
         let user_agent = user_agent.map_err(|_| Error::unusable("this user agent is not a valid header value"))?;
         Ok(Client { shared: Arc::new(Shared { settings, user_agent, tls, pool: Pool::default() }) })
@@ -98,39 +103,54 @@ impl Client {
         let outcome = self.shared.exchange(request, &peer, deadline).await;
         outcome.map_err(|error| error.at(peer.to_string()))
     }
+
+    /// Connects as [`Client::send`] would, but sends nothing.
+    ///
+    /// # Errors
+    /// As [`Client::send`].
+    pub async fn reach(&self, request: &Request) -> Result<(), Error> {
+        let peer = Peer::of(&request.uri)?;
+        let deadline = Instant::now() + self.shared.settings.deadline;
+        self.shared.connect(&peer, deadline).await.map(drop).map_err(|error| error.at(peer.to_string()))
+    }
 }
 
 impl Shared {
     async fn exchange(&self, request: Request, peer: &Peer, deadline: Instant) -> Result<Response, Error> {
-        if !peer.tls && !self.settings.plain_loopback && !self.settings.plain_anywhere {
+        let wire = request.into_wire(peer, &self.user_agent)?;
+        let (connection, response) = self.deliver(&wire, peer, deadline).await?;
+        let response = self.receive(response, deadline).await?;
+        self.pool.keep(peer.clone(), connection, self.settings.idle);
+        Ok(response)
+    }
+
+    async fn connect(&self, peer: &Peer, deadline: Instant) -> Result<Connection, Error> {
+        let Settings { plain_loopback, plain_local, plain_anywhere, .. } = self.settings;
+        if !(peer.tls || plain_loopback || plain_local || plain_anywhere) {
             return Err(Error::unusable("http:// is not allowed here; use https://"));
         }
-        let wire = request.into_wire(peer, &self.user_agent)?;
-        let (sender, response) = self.deliver(wire, peer, deadline).await?;
-        let response = self.receive(response, deadline).await?;
-        self.pool.keep(peer.clone(), sender, self.settings.idle);
-        Ok(response)
+        connect(peer, &self.tls, &self.settings, deadline).await
     }
 
     /// Sends the request on a kept connection. If there is none, or it was closed before the request was sent, opens a new one.
     async fn deliver(
         &self,
-        mut wire: hyper::Request<Full<Bytes>>,
+        wire: &Wire,
         peer: &Peer,
         deadline: Instant,
-    ) -> Result<(Sender, hyper::Response<Incoming>), Error> {
+    ) -> Result<(Connection, hyper::Response<Incoming>), Error> {
         if let Some(mut kept) = self.pool.take(peer, self.settings.idle) {
-            match within(deadline, Stage::Exchange, kept.try_send_request(wire)).await? {
+            let wire = kept.addressed(wire, peer)?;
+            match within(deadline, Stage::Exchange, kept.sender.try_send_request(wire)).await? {
                 Ok(response) => return Ok((kept, response)),
-                Err(mut refused) => match refused.take_message() {
-                    Some(unsent) => wire = unsent,
-                    None => return Err(broken(refused.error())),
-                },
+                Err(refused) if refused.message().is_some() => {}
+                Err(refused) => return Err(broken(refused.error())),
             }
         }
-        let mut sender = connect(peer, &self.tls, self.settings.plain_anywhere, deadline).await?;
-        match within(deadline, Stage::Exchange, sender.try_send_request(wire)).await? {
-            Ok(response) => Ok((sender, response)),
+        let mut connection = self.connect(peer, deadline).await?;
+        let wire = connection.addressed(wire, peer)?;
+        match within(deadline, Stage::Exchange, connection.sender.try_send_request(wire)).await? {
+            Ok(response) => Ok((connection, response)),
             Err(refused) if refused.message().is_some() => {
                 Err(Error::new(ErrorKind::Reset, Stage::Handshake, "it closed the connection at once"))
             }
@@ -178,23 +198,23 @@ struct Pool {
 
 #[derive(Debug)]
 struct Kept {
-    sender: Sender,
+    connection: Connection,
     since: Instant,
 }
 
 impl Pool {
     /// A connection that is open and ready and was used within `idle`.
-    fn take(&self, peer: &Peer, idle: Duration) -> Option<Sender> {
+    fn take(&self, peer: &Peer, idle: Duration) -> Option<Connection> {
         let kept = self.lock().remove(peer)?;
-        (kept.sender.is_ready() && kept.since.elapsed() < idle).then_some(kept.sender)
+        (kept.connection.sender.is_ready() && kept.since.elapsed() < idle).then_some(kept.connection)
     }
 
     /// Keeps a connection, and drops those that are closed or were not used within `idle`.
-    fn keep(&self, peer: Peer, sender: Sender, idle: Duration) {
+    fn keep(&self, peer: Peer, connection: Connection, idle: Duration) {
         let mut kept = self.lock();
-        kept.retain(|_, kept| !kept.sender.is_closed() && kept.since.elapsed() < idle);
+        kept.retain(|_, kept| !kept.connection.sender.is_closed() && kept.since.elapsed() < idle);
         if kept.len() < PEERS {
-            kept.insert(peer, Kept { sender, since: Instant::now() });
+            kept.insert(peer, Kept { connection, since: Instant::now() });
         }
     }
 

@@ -91,6 +91,11 @@ impl Error {
         Error { host, ..self }
     }
 
+    /// The same error, of the proxy at `proxy`.
+    pub(crate) fn of_proxy(self, proxy: &str) -> Error {
+        Error { detail: format!("the proxy {proxy}: {}", self.detail), ..self }
+    }
+
     pub(crate) fn after(self, status: Option<u16>) -> Error {
         Error { status, ..self }
     }

@@ -1,8 +1,8 @@
 //! An HTTP client with one deadline for the whole request, a limit for the response, and errors that contain no secrets.
 //!
-//! A [`Client`] keeps one idle connection per host and uses TLS through rustls, with Mozilla's root certificates and optionally
-//! those of the user. It follows no redirects, uses no proxy, and only repeats a request that was not sent. Every [`Error`]
-//! says whether the request may have been processed ([`Error::delivery`]).
+//! A [`Client`] keeps one idle connection per host and uses TLS through rustls, with the root certificates of Mozilla, of the
+//! system and of the user. It follows no redirects, uses a proxy only if it is given [`Proxies`], and only repeats a request that
+//! was not sent. Every [`Error`] says whether the request may have been processed ([`Error::delivery`]).
 //!
 //! The URL of a webhook is a secret. No path, query, header or body is shown by `Debug` or `Display`.
 //!
@@ -23,7 +23,9 @@ mod client;
 mod connect;
 mod error;
 mod message;
+mod proxy;
 mod tls;
+mod trust;
 
 pub use bytes::Bytes;
 pub use hyper::Method;
@@ -32,7 +34,8 @@ pub use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
 pub use crate::client::{Client, Settings};
 pub use crate::error::{Delivery, Error, ErrorKind, Stage};
 pub use crate::message::{Request, Response};
-pub use crate::tls::Identity;
+pub use crate::proxy::Proxies;
+pub use crate::tls::{Identity, Tls, TlsStream};
 
 #[cfg(test)]
 mod tests;

@@ -124,6 +124,16 @@ impl Peer {
         Ok(Peer { tls, host, port })
     }
 
+    /// The URL without a path.
+    pub(crate) fn origin(&self) -> String {
+        format!("{}://{self}", if self.tls { "https" } else { "http" })
+    }
+
+    /// Host and port, also if that is the default one.
+    pub(crate) fn authority(&self) -> String {
+        if self.port == self.usual_port() { format!("{self}:{}", self.port) } else { self.to_string() }
+    }
+
     fn usual_port(&self) -> u16 {
         if self.tls { 443 } else { 80 }
     }

@@ -1,18 +1,21 @@
-//! The TLS configuration and the trusted root certificates.
+//! The TLS configuration and the handshake.
 
-use std::fmt;
 use std::sync::Arc;
+use std::{fmt, io};
 
+use rustls::ClientConfig;
 use rustls::client::Resumption;
-use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
-use rustls::crypto::{CryptoProvider, verify_tls12_signature, verify_tls13_signature};
+use rustls::crypto::CryptoProvider;
 use rustls::pki_types::pem::PemObject as _;
-use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
-use rustls::{CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme};
+use tokio::io::{AsyncRead, AsyncWrite};
+use tokio_rustls::TlsConnector;
+pub use tokio_rustls::client::TlsStream;
 
 use crate::client::Settings;
-use crate::error::Error;
+use crate::error::{Error, ErrorKind, Stage, innermost};
+use crate::trust::{self, Trusted, Verifier};
 
 /// The largest number of TLS sessions that are kept for resumption.
 const SESSIONS: usize = 16;
@@ -32,89 +35,62 @@ impl fmt::Debug for Identity {
     }
 }
 
-/// TLS 1.2 and 1.3 with ring. Trusts Mozilla's root certificates and the additional ones.
-///
-/// # Errors
-/// `unusable`: a setting contains no certificate, no key, or an invalid one.
-pub(crate) fn config(settings: &Settings) -> Result<Arc<ClientConfig>, Error> {
-    let mut roots = RootCertStore::from_iter(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
-    if let Some(pem) = &settings.extra_roots {
-        add(&mut roots, pem)?;
+/// TLS 1.2 and 1.3 with ring. Trusts the root certificates of Mozilla and of the system, and additional ones.
+#[derive(Clone, Debug)]
+pub struct Tls(Arc<ClientConfig>);
+
+impl Tls {
+    /// TLS for another protocol than HTTP. `extra_roots` is as in [`Settings`].
+    ///
+    /// # Errors
+    /// `unusable`: there is no certificate in `extra_roots`, or an invalid one.
+    pub fn new(extra_roots: Option<&[u8]>) -> Result<Tls, Error> {
+        Ok(Tls(Arc::new(config(Trusted::also(extra_roots)?, None)?)))
     }
+
+    pub(crate) fn for_http(settings: &Settings) -> Result<Tls, Error> {
+        let usual = Trusted::also(settings.extra_roots.as_deref())?;
+        let trusted = settings.only_certificate.as_deref().map_or(Ok(usual), Trusted::only)?;
+        let mut config = config(trusted, settings.identity.as_ref())?;
+        config.alpn_protocols = vec![b"http/1.1".to_vec()];
+        Ok(Tls(Arc::new(config)))
+    }
+
+    /// Encrypts a connection to `host`. The caller sets the deadline.
+    ///
+    /// # Errors
+    /// `tls`: the server is not trusted, or has no TLS; `reset`: the connection broke; `unusable`: `host` is not a host name.
+    pub async fn handshake<S: AsyncRead + AsyncWrite + Unpin>(
+        &self,
+        host: &str,
+        stream: S,
+    ) -> Result<TlsStream<S>, Error> {
+        let name =
+            ServerName::try_from(host.to_owned()).map_err(|_| Error::unusable("this is not a valid host name"))?;
+        trust::read_system().await;
+        TlsConnector::from(Arc::clone(&self.0)).connect(name, stream).await.map_err(|error| broken(&error))
+    }
+}
+
+fn broken(error: &io::Error) -> Error {
+    match error.get_ref().and_then(|inner| inner.downcast_ref()) {
+        Some(error) => Error::new(ErrorKind::Tls, Stage::Handshake, trust::explain(error)),
+        None => Error::new(ErrorKind::Reset, Stage::Handshake, innermost(error)),
+    }
+}
+
+fn config(trusted: Trusted, identity: Option<&Identity>) -> Result<ClientConfig, Error> {
     let provider = Arc::new(rustls::crypto::ring::default_provider());
-    let certificate = settings.identity.as_ref().map(|identity| certified(identity, &provider)).transpose()?;
+    let certificate = identity.map(|identity| certified(identity, &provider)).transpose()?;
     let builder = ClientConfig::builder_with_provider(Arc::clone(&provider)).with_safe_default_protocol_versions();
     let builder = builder.map_err(|_| Error::unusable("no TLS version is available"))?;
-    let builder = match &settings.only_certificate {
-        None => builder.with_root_certificates(roots),
-        Some(pem) => {
-            let certificate = CertificateDer::from_pem_slice(pem);
-            let certificate = certificate.map_err(|_| Error::unusable("the server's certificate is not PEM"))?;
-            builder.dangerous().with_custom_certificate_verifier(Arc::new(OnlyCertificate { certificate, provider }))
-        }
-    };
+    let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(Verifier { trusted, provider }));
     let mut config = match certificate {
         Some(certificate) => builder.with_client_cert_resolver(Arc::new(SingleCertAndKey::from(certificate))),
         None => builder.with_no_client_auth(),
     };
-    config.alpn_protocols = vec![b"http/1.1".to_vec()];
     config.resumption = Resumption::in_memory_sessions(SESSIONS);
-    Ok(Arc::new(config))
-}
-
-/// Accepts one certificate and no other. That the server has its key is checked as always.
-#[derive(Debug)]
-struct OnlyCertificate {
-    certificate: CertificateDer<'static>,
-    provider: Arc<CryptoProvider>,
-}
-
-impl ServerCertVerifier for OnlyCertificate {
-    fn verify_server_cert(
-        &self,
-        certificate: &CertificateDer<'_>,
-        _intermediates: &[CertificateDer<'_>],
-        _name: &ServerName<'_>,
-        _ocsp: &[u8],
-        _now: UnixTime,
-    ) -> Result<ServerCertVerified, rustls::Error> {
-        let is_known = *certificate == self.certificate;
-        is_known.then(ServerCertVerified::assertion).ok_or(CertificateError::ApplicationVerificationFailure.into())
-    }
-
-    fn verify_tls12_signature(
-        &self,
-        message: &[u8],
-        certificate: &CertificateDer<'_>,
-        signature: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        verify_tls12_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
-    }
-
-    fn verify_tls13_signature(
-        &self,
-        message: &[u8],
-        certificate: &CertificateDer<'_>,
-        signature: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        verify_tls13_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
-    }
-
-    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.provider.signature_verification_algorithms.supported_schemes()
-    }
-}
-
-fn add(roots: &mut RootCertStore, pem: &[u8]) -> Result<(), Error> {
-    let mut found = false;
-    for certificate in CertificateDer::pem_slice_iter(pem) {
-        let certificate = certificate.map_err(|_| Error::unusable("the additional root certificates are not PEM"))?;
-        roots
-            .add(certificate)
-            .map_err(|error| Error::unusable(format!("invalid additional root certificate: {error}")))?;
-        found = true;
-    }
-    if found { Ok(()) } else { Err(Error::unusable("the additional root certificates are empty")) }
+    Ok(config)
 }
 
 /// The client certificate with its key. rustls would compare the two and refuse certificates of X.509 version 1, which MicroK8s gives

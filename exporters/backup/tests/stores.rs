@@ -126,8 +126,7 @@ fn a_private_certificate_is_trusted_with_ca_file() {
 
     let (server, certificate) = with_tls(&folder, &own, IsCa::Ca(BasicConstraints::Unconstrained));
     fs::write(&ca_file, &certificate).unwrap();
-    let text = chain(&open(&server).list("keys", 10).unwrap_err());
-    assert!(text.ends_with("`openssl req -x509 -addext basicConstraints=critical,CA:FALSE …`"), "{text}");
+    open(&server).list("keys", 10).unwrap();
 
     let (server, certificate) = with_tls(&folder, &own, IsCa::ExplicitNoCa);
     let mut store = open(&server);

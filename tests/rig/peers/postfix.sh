@@ -4,11 +4,12 @@
 # All of its state is under FOLDER: mail for NAME@example.org becomes a file in FOLDER/mail/all/new (whose Delivered-To says
 # who it was for), the certificate that STARTTLS shows is FOLDER/etc/cert.pem (localhost, 127.0.0.1), the log is FOLDER/log.
 # The first try of each client, sender and recipient is turned away with 451 for GREY seconds (5; 0 turns that off). Nothing ever leaves this machine.
+# With TLS=yes it speaks TLS from the first byte, as on port 465.
 #
 # Needs root (postfix's master does) and openssl. FOLDER and the folders above it must be open to user `daemon`.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-usage() { sed -n '2,8s/^# \{0,1\}//p' "$here/postfix.sh" >&2; exit 64; }
+usage() { sed -n '2,9s/^# \{0,1\}//p' "$here/postfix.sh" >&2; exit 64; }
 fail() { echo "postfix.sh: $2" >&2; exit "$1"; }
 
 folders() {
@@ -22,18 +23,16 @@ folders() {
   install -m 755 "$here/greylist.sh" "$dir/etc/greylist.sh"
 }
 
-# Not an authority: rustls takes no authority for a server.
 certificate() {
   openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=localhost -addext subjectAltName=DNS:localhost,IP:127.0.0.1 \
-    -addext basicConstraints=critical,CA:FALSE \
     -keyout "$dir/etc/key.pem" -out "$dir/etc/cert.pem" 2>/dev/null
 }
 
-# The templates say DIR, ROOT, PORT and GREY.
+# The templates say DIR, ROOT, PORT, GREY and TLS.
 configuration() {
   local file
   for file in main master; do
-    sed -e "s|@DIR@|$dir|g; s|@ROOT@|$root|g; s|@PORT@|$port|g; s|@GREY@|${GREY:-5}|g" "$here/postfix/$file.cf" >"$dir/etc/$file.cf"
+    sed -e "s|@DIR@|$dir|g; s|@ROOT@|$root|g; s|@PORT@|$port|g; s|@GREY@|${GREY:-5}|g; s|@TLS@|${TLS:-no}|g" "$here/postfix/$file.cf" >"$dir/etc/$file.cf"
   done
 }
 

@@ -22,6 +22,7 @@ mod journal_gone;
 mod kubernetes;
 mod lost_end;
 mod mail;
+mod networks;
 mod pi;
 mod quorum;
 mod releases;

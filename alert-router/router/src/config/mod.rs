@@ -4,8 +4,10 @@
 //! converts them for the engine, [`check`] finds mistakes that their types cannot exclude, such as a route to a target that
 //! does not exist.
 
+mod access;
 pub(crate) mod deprecated;
 pub mod edit;
+mod heartbeat;
 mod inhibit_rules;
 mod sections;
 
@@ -15,12 +17,13 @@ use std::time::Duration;
 use gjallarhorn_client::{Method, Request};
 use gjallarhorn_engine::{Bounds, Matcher, MatcherError, Policy, Reminders, Route, Target, TargetName, Zone};
 
-use crate::pages::wall::prometheus::Prometheus;
 use crate::targets::mail::smtp::is_this_machine;
 use crate::targets::preview::NAME as PREVIEW;
 
+pub use access::Access;
+pub use heartbeat::Heartbeat;
 pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
-pub use sections::{BasicAuth, Config, Endpoint, Fallback, Heartbeat, Reminder, Retention, RouteNode, Sender, Timing};
+pub use sections::{BasicAuth, Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, Timing};
 
 /// One mistake, as a whole sentence that ends with the offending text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -33,13 +36,7 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
     let mut wrong = Vec::new();
     listen(config, allow_unauthenticated, &mut wrong);
     names(config, &mut wrong);
-    if config.prometheus.as_ref().is_some_and(|url| Prometheus::new(url).is_err()) {
-        // The text is not repeated, because it may contain a password.
-        say(&mut wrong, "prometheus: expected a URL such as http://127.0.0.1:9090, without a user name");
-    }
-    if config.alertmanagers.iter().any(|url| Request::new(Method::GET, url).is_err()) {
-        say(&mut wrong, "alertmanagers: expected URLs such as http://127.0.0.1:9093, without a user name");
-    }
+    servers(config, &mut wrong);
     wrong.extend(config.sections().into_iter().flat_map(|section| section.errors()).map(Complaint));
     let known: BTreeSet<&str> = target_names(config).collect();
     route(&config.routes, "routes", &known, &mut wrong);
@@ -54,6 +51,28 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
         }
     }
     wrong
+}
+
+/// The URLs are not repeated, because they may contain a password.
+fn servers(config: &Config, wrong: &mut Vec<Complaint>) {
+    let is_bad = |url: &String| Request::new(Method::GET, url).is_err();
+    if config.prometheus.iter().any(is_bad) {
+        say(
+            wrong,
+            "prometheus: expected a URL such as http://127.0.0.1:9090; a password belongs in `prometheus_access`",
+        );
+    }
+    if config.alertmanagers.iter().any(is_bad) {
+        say(
+            wrong,
+            "alertmanagers: expected URLs such as http://127.0.0.1:9093; a password belongs in `alertmanager_access`",
+        );
+    }
+    for (key, access) in [("prometheus", &config.prometheus_access), ("alertmanager", &config.alertmanager_access)] {
+        if access.secret_files().count() > 1 {
+            say(wrong, format!("{key}_access: a request has either basic_auth or bearer_token_file: both are set"));
+        }
+    }
 }
 
 /// The names a route may use.

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, Deserializer, MapAccess, Visitor};
 
-use super::InhibitRule;
+use super::{Access, Heartbeat, InhibitRule};
 use crate::targets::Section;
 use crate::targets::discord::Discord;
 use crate::targets::mail::Mail;
@@ -35,8 +35,12 @@ pub struct Config {
     pub login: Option<bool>,
     /// The URL of Prometheus, for the numbers on the page `/wall`.
     pub prometheus: Option<String>,
+    /// Its password or token, and its certificate.
+    pub prometheus_access: Access,
     /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they did not report.
     pub alertmanagers: Vec<String>,
+    /// Their password or token, and their certificate.
+    pub alertmanager_access: Access,
     /// The directory of the journal. Keep it on another disk than the pool that is monitored.
     pub state_dir: PathBuf,
     /// The webhook endpoint: authentication and size limit.
@@ -74,7 +78,9 @@ impl Default for Config {
             external_url: None,
             login: None,
             prometheus: None,
+            prometheus_access: Access::default(),
             alertmanagers: Vec::new(),
+            alertmanager_access: Access::default(),
             state_dir: "/var/lib/gjallarhorn-router".into(),
             endpoint: Endpoint::default(),
             senders: BTreeMap::new(),
@@ -111,13 +117,17 @@ impl Config {
         let basic = self.endpoint.basic_auth.iter().map(|basic| &basic.password_file);
         let targets = self.sections().into_iter().flat_map(Section::secret_files);
         let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
-        self.endpoint.bearer_token_files.iter().chain(basic).chain(targets).chain(heartbeat).collect()
+        let servers = self.prometheus_access.secret_files().chain(self.alertmanager_access.secret_files());
+        self.endpoint.bearer_token_files.iter().chain(basic).chain(targets).chain(heartbeat).chain(servers).collect()
     }
 
     /// Every file with an additional root certificate.
     #[must_use]
     pub fn certificate_files(&self) -> Vec<&Path> {
-        self.sections().into_iter().flat_map(Section::certificate_files).collect()
+        let servers = [&self.prometheus_access, &self.alertmanager_access].map(|access| &access.extra_root_file);
+        let others = servers.into_iter().chain(self.heartbeat.iter().map(|heartbeat| &heartbeat.extra_root_file));
+        let targets = self.sections().into_iter().flat_map(Section::certificate_files);
+        targets.chain(others.filter_map(Option::as_deref)).collect()
     }
 
     /// The first section that differs and cannot change while the router runs. Routes and timing can.
@@ -128,6 +138,8 @@ impl Config {
             ("login", self.login != other.login),
             ("prometheus", self.prometheus != other.prometheus),
             ("alertmanagers", self.alertmanagers != other.alertmanagers),
+            ("prometheus_access", self.prometheus_access != other.prometheus_access),
+            ("alertmanager_access", self.alertmanager_access != other.alertmanager_access),
             ("state_dir", self.state_dir != other.state_dir),
             ("endpoint", self.endpoint != other.endpoint),
             ("senders", self.senders != other.senders),
@@ -345,27 +357,4 @@ impl Default for Retention {
     fn default() -> Self {
         Retention { ledger: Span::seconds(90 * DAY), webhooks: Span::seconds(14 * DAY), size: Size::bytes(512 << 20) }
     }
-}
-
-/// A request to an external monitoring service while everything works.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Heartbeat {
-    /// A file with the address (such addresses hold a key).
-    pub url_file: SecretFile,
-    /// How often.
-    #[serde(default = "heartbeat_every")]
-    pub every: Span<30, DAY>,
-}
-
-impl Heartbeat {
-    /// A heartbeat every minute.
-    #[must_use]
-    pub fn new(url_file: SecretFile) -> Heartbeat {
-        Heartbeat { url_file, every: heartbeat_every() }
-    }
-}
-
-fn heartbeat_every() -> Span<30, DAY> {
-    Span::seconds(60)
 }

@@ -93,3 +93,13 @@ fn a_key_under_both_names_is_refused() {
     let error = parse::<Config>("", "intake: {}\nendpoint: {}").unwrap_err().to_string();
     assert!(error.contains("key given twice: `endpoint`"), "{error}");
 }
+
+#[test]
+fn port_465_means_tls_unless_the_file_says_otherwise() {
+    use crate::targets::mail::{MailServer, Tls};
+    let tls = |keys: &str| parse::<MailServer>("", &format!("{{host: mail.example.org, {keys}}}")).unwrap().tls;
+    assert_eq!(
+        ["port: 465", "port: 587", "", "port: 465, tls: starttls"].map(tls),
+        [Tls::Tls, Tls::Starttls, Tls::Starttls, Tls::Starttls]
+    );
+}

@@ -6,27 +6,40 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::Result;
-use gjallarhorn_client::{Client, Method, Request, Settings};
-use gjallarhorn_service::secret::Secret;
+use anyhow::{Context as _, Result, bail};
+use gjallarhorn_client::{Client, ErrorKind, Method, Proxies, Request, Settings};
+use gjallarhorn_service::secret::{Secret, environment};
 use tokio::task::JoinSet;
 use tracing::warn;
 
 use super::metrics_page;
-use crate::config::Config;
-use crate::secrets::Secrets;
+use crate::config::{Config, Heartbeat};
+use crate::secrets::{Credentials, Secrets};
 use crate::shared::Shared;
 
 /// The longest time that a notification may wait.
 const TOO_OLD: Duration = Duration::from_secs(300);
 
-/// Starts the heartbeats, if they are configured.
+/// Starts the heartbeats without their `extra_root_file`. Deprecated: use [`start_with`].
 ///
 /// # Errors
 /// No client can be made.
 pub fn start(config: &Config, shared: Arc<Shared>, secrets: Arc<Secrets>, tasks: &mut JoinSet<()>) -> Result<()> {
+    start_with(config, shared, &secrets.into(), tasks)
+}
+
+/// Starts the heartbeats, if they are configured.
+///
+/// # Errors
+/// The certificate is invalid.
+pub fn start_with(
+    config: &Config,
+    shared: Arc<Shared>,
+    credentials: &Credentials,
+    tasks: &mut JoinSet<()>,
+) -> Result<()> {
     let Some(heartbeat) = config.heartbeat.clone() else { return Ok(()) };
-    let client = client()?;
+    let (client, secrets) = (client_of(&heartbeat, credentials)?, credentials.secrets.clone());
     tasks.spawn(async move {
         let mut ticks = tokio::time::interval(heartbeat.every.get());
         loop {
@@ -51,12 +64,36 @@ pub fn start(config: &Config, shared: Arc<Shared>, secrets: Arc<Secrets>, tasks:
     Ok(())
 }
 
-/// The HTTP client for heartbeats.
+/// The HTTP client for heartbeats with the default settings.
 ///
 /// # Errors
 /// No client can be made.
 pub fn client() -> Result<Client> {
-    Ok(Client::new(Settings { plain_loopback: true, ..Settings::default() })?)
+    Ok(Client::new(settings())?)
+}
+
+fn settings() -> Settings {
+    Settings { plain_local: true, proxies: Proxies::from_environment(&environment), ..Settings::default() }
+}
+
+fn client_of(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<Client> {
+    let extra_roots = credentials.certificate(heartbeat.extra_root_file.as_deref());
+    Client::new(Settings { extra_roots, plain_anywhere: heartbeat.allow_http, ..settings() }).context("heartbeat")
+}
+
+/// Connects to the service. A request would tell it that the router works.
+///
+/// # Errors
+/// A heartbeat would not get there.
+pub(crate) async fn check(heartbeat: &Heartbeat, credentials: &Credentials) -> Result<String> {
+    let url = credentials.secrets.get(&heartbeat.url_file).context("its URL was not read")?;
+    match client_of(heartbeat, credentials)?.reach(&Request::new(Method::GET, url.reveal())?).await {
+        Ok(()) => Ok("a connection can be opened; no heartbeat was sent, so the rest of the URL is not checked".into()),
+        Err(error) if error.kind == ErrorKind::Unusable => {
+            bail!("{error}. Use https://, or set `heartbeat.allow_http: true`")
+        }
+        Err(error) => Err(error.into()),
+    }
 }
 
 /// Sends one heartbeat.

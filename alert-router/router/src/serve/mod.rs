@@ -77,20 +77,20 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     event_loop.begin(booted.rows, booted.first, booted.opened).await;
     let event_loop = tokio::spawn(event_loop.run(stopped));
 
-    let mut workers = Workers::new(shared.clone(), events.clone(), credentials, booted.rate_limits);
+    let mut workers = Workers::new(shared.clone(), events.clone(), credentials.clone(), booted.rate_limits);
     config.sections().into_iter().try_for_each(|section| section.start(&mut workers))?;
     // These have nothing to finish: they are aborted at the end.
     let mut others = JoinSet::new();
-    heartbeat::start(&config, shared.clone(), secrets.clone(), &mut others)?;
+    heartbeat::start_with(&config, shared.clone(), &credentials, &mut others)?;
     reload::watch_secrets(secrets.clone(), shared.clone(), events.clone(), &mut others);
 
     let endpoint = endpoint(&config, &shared, &events, &secrets);
     endpoint::refusals::start(endpoint.clone(), &mut others);
-    let alertmanagers = Alertmanagers::new(&config.alertmanagers)?;
+    let alertmanagers = Alertmanagers::of(&config, &credentials)?;
     if let Some(alertmanagers) = alertmanagers.clone() {
         compare::start(alertmanagers, endpoint.clone(), &mut others);
     }
-    let prometheus = Arc::new(config.prometheus.as_deref().map(Prometheus::new).transpose()?);
+    let prometheus = Arc::new(Prometheus::of(&config, &credentials).context("prometheus")?);
     let config = Arc::new(config);
     shared.site().has_users = web_config.as_ref().is_some_and(WebConfig::has_users);
     reload::configure_pages(&shared, &config);

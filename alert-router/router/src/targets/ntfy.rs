@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_client::{Client, Delivery as Sent, Error, ErrorKind, Method, Request, Response, Settings};
+use gjallarhorn_client::{Client, Delivery as Sent, Error, ErrorKind, Method, Proxies, Request, Response, Settings};
 use gjallarhorn_engine::{Capabilities, Draft, Importance, Notification, Outcome, PushMessage, Severity, Target};
-use gjallarhorn_service::secret::{Secret, SecretFile};
+use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -96,7 +96,8 @@ impl Section for BTreeMap<String, Ntfy> {
 impl Ntfy {
     fn topic(&self, credentials: &Credentials) -> Result<Topic> {
         let extra_roots = credentials.certificate(self.extra_root_file.as_deref());
-        let settings = Settings { extra_roots, plain_anywhere: self.allow_http, ..Settings::default() };
+        let proxies = Proxies::from_environment(&environment);
+        let settings = Settings { extra_roots, proxies, plain_anywhere: self.allow_http, ..Settings::default() };
         Ok(Topic { config: self.clone(), secrets: credentials.secrets.clone(), client: Client::new(settings)? })
     }
 }

@@ -2,6 +2,7 @@
 
 mod exchange;
 mod identity;
+mod proxy;
 mod secrets;
 mod trust;
 

@@ -105,15 +105,55 @@ async fn http_is_only_allowed_to_this_machine() {
     assert_eq!(client(|_| ()).send(peer.request("http", "localhost")).await.unwrap().status, 204);
 }
 
+#[test]
+fn http_can_be_allowed_in_the_local_network_or_everywhere() {
+    let allowed = |plain_local, plain_anywhere| {
+        let settings = Settings { plain_local, plain_anywhere, ..Settings::default() };
+        ["127.0.0.1:80", "192.168.1.5:80", "[fd00::5]:80", "192.0.2.1:80"]
+            .map(|address| crate::connect::allow_plain(&[address.parse().unwrap()], &settings).is_ok())
+    };
+    assert_eq!(allowed(false, false), [true, false, false, false]);
+    assert_eq!(allowed(true, false), [true, true, true, false]);
+    assert_eq!(allowed(false, true), [true; 4]);
+}
+
+/// A server whose certificate is its own authority, as `openssl req -x509` makes it, and a client that trusts it.
+async fn self_signed(names: &[&str], until: i32) -> (Peer, Client) {
+    let mut params = CertificateParams::new(names.iter().map(ToString::to_string).collect::<Vec<_>>()).unwrap();
+    params.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+    params.not_after = rcgen::date_time_ymd(until, 1, 1);
+    let key = KeyPair::generate().unwrap();
+    let certificate = params.self_signed(&key).unwrap();
+    let key = PrivateKeyDer::from(PrivatePkcs8KeyDer::from(key.serialize_der()));
+    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let config = ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions().unwrap();
+    let config = config.with_no_client_auth().with_single_cert(vec![certificate.der().clone()], key).unwrap();
+    let client = client(|settings| settings.extra_roots = Some(certificate.pem().into_bytes()));
+    (tls_peer(TlsAcceptor::from(Arc::new(config))).await, client)
+}
+
 #[tokio::test]
-async fn http_to_other_hosts_can_be_allowed() {
-    let peer = Peer::plain(OK).await;
-    let open = client(|settings| {
-        settings.plain_anywhere = true;
-        settings.deadline = Duration::from_millis(100);
-    });
-    let error = failure(&open, peer.request("http", "192.0.2.1")).await;
-    assert_ne!(error.kind, ErrorKind::Unusable, "{error}");
+async fn a_self_signed_certificate_is_accepted_if_it_is_listed_valid_and_not_for_another_name() {
+    for names in [&["localhost"][..], &[]] {
+        let (peer, client) = self_signed(names, 3000).await;
+        assert_eq!(client.send(peer.request("https", "localhost")).await.unwrap().status, 204);
+        let (_, stranger) = self_signed(names, 3000).await;
+        let error = failure(&stranger, peer.request("https", "localhost")).await;
+        assert!(error.to_string().contains("a self-signed certificate that is not trusted"), "{error}");
+    }
+    for (name, until, reason) in [("elsewhere.example", 3000, "not valid for name"), ("localhost", 2021, "expired")] {
+        let (peer, client) = self_signed(&[name], until).await;
+        let error = failure(&client, peer.request("https", "localhost")).await;
+        assert!(error.to_string().contains(reason), "{error}");
+    }
+}
+
+#[tokio::test]
+async fn a_certificate_without_a_name_is_refused_if_only_its_authority_is_listed() {
+    let authority = Authority::new();
+    let peer = tls_peer(authority.acceptor("localhost", |params| params.subject_alt_names.clear())).await;
+    let error = failure(&trusting(&authority), peer.request("https", "localhost")).await;
+    assert!(error.to_string().contains("not valid for name"), "{error}");
 }
 
 #[test]

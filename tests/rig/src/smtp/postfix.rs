@@ -31,6 +31,18 @@ impl Postfix {
     /// # Errors
     /// When this process is not root, or postfix cannot be unpacked or started.
     pub fn start(grey: Duration) -> Result<Self> {
+        Self::run(grey, "no")
+    }
+
+    /// Starts it with TLS from the first byte, as on port 465, and without greylisting.
+    ///
+    /// # Errors
+    /// As [`Postfix::start`].
+    pub fn start_with_tls() -> Result<Self> {
+        Self::run(Duration::ZERO, "yes")
+    }
+
+    fn run(grey: Duration, tls: &str) -> Result<Self> {
         let folder = temporary()?;
         std::fs::set_permissions(folder.path(), std::fs::Permissions::from_mode(0o755))?;
         let postfix = Self { folder, port: free_port()? };
@@ -39,6 +51,7 @@ impl Postfix {
             .script("start")
             .arg(&port)
             .env("GREY", grey.as_secs().to_string())
+            .env("TLS", tls)
             .run(UNPACK)
             .context("start postfix")?;
         Ok(postfix)

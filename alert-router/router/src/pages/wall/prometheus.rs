@@ -2,12 +2,15 @@
 
 use std::time::Duration;
 
-use gjallarhorn_client::{Client, Error, Method, Request, Settings};
+use gjallarhorn_client::{Error, Settings};
 use serde::Deserialize;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
 use super::tiles::{Series, Tile, queries, tiles};
+use crate::api::Api;
+use crate::config::{Access, Config};
+use crate::secrets::Credentials;
 
 /// How long an answer is shown before Prometheus is asked again.
 const FRESH: Duration = Duration::from_secs(20);
@@ -31,8 +34,7 @@ pub struct Numbers {
 /// A Prometheus server and its last answer.
 #[derive(Debug)]
 pub struct Prometheus {
-    client: Client,
-    url: String,
+    api: Api,
     last: Mutex<Option<(Instant, Numbers)>>,
 }
 
@@ -47,17 +49,26 @@ struct Data {
 }
 
 impl Prometheus {
-    /// The server at `url`.
+    /// The server at `url`, which needs no password.
     ///
     /// # Errors
     /// The URL is invalid, or no client can be made.
     pub fn new(url: &str) -> Result<Prometheus, Error> {
-        Request::new(Method::GET, url)?;
-        // Most servers in a home network have no TLS. No secret is sent to them.
-        let settings =
-            Settings { plain_anywhere: true, body_limit: LIMIT_BYTES, deadline: DEADLINE, ..Settings::default() };
-        let url = format!("{}/api/v1/query?query=", url.trim_end_matches('/'));
-        Ok(Prometheus { client: Client::new(settings)?, url, last: Mutex::default() })
+        Prometheus::with_access(url, &Access::default(), &Credentials::default())
+    }
+
+    /// The server of a configuration, if it names one.
+    ///
+    /// # Errors
+    /// The URL or the certificate is invalid.
+    pub fn of(config: &Config, credentials: &Credentials) -> Result<Option<Prometheus>, Error> {
+        let server = |url| Prometheus::with_access(url, &config.prometheus_access, credentials);
+        config.prometheus.as_deref().map(server).transpose()
+    }
+
+    fn with_access(url: &str, access: &Access, credentials: &Credentials) -> Result<Prometheus, Error> {
+        let limits = Settings { body_limit: LIMIT_BYTES, deadline: DEADLINE, ..Settings::default() };
+        Ok(Prometheus { api: Api::new(url, access, credentials, limits)?, last: Mutex::default() })
     }
 
     /// The numbers, at most [`FRESH`] old. Several viewers share one answer, and a failure, too.
@@ -92,10 +103,11 @@ impl Prometheus {
 
     async fn query(&self, query: &str) -> Result<Vec<Series>, String> {
         let word = |error: Error| error.kind.word().replace('_', " ");
-        let request = Request::new(Method::GET, &format!("{}{}", self.url, escaped(query))).map_err(word)?;
-        let response = self.client.send(request).await.map_err(word)?;
-        if response.status != 200 {
-            return Err(format!("status {}", response.status));
+        let response = self.api.get(&format!("/api/v1/query?query={}", escaped(query))).await.map_err(word)?;
+        match response.status {
+            200 => {}
+            status @ (401 | 403) => return Err(format!("status {status}, see prometheus_access")),
+            status => return Err(format!("status {status}")),
         }
         let response: Response = serde_json::from_slice(&response.body).map_err(|_| "not its API".to_owned())?;
         Ok(response.data.result)

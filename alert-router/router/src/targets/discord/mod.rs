@@ -16,9 +16,9 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_client::{Client, Method, Settings};
+use gjallarhorn_client::{Client, Method, Proxies, Settings};
 use gjallarhorn_engine::{Capabilities, Mentions, Severity, Target};
-use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_service::secret::{SecretFile, environment};
 use serde::Deserialize;
 
 use super::{BoxFuture, Section, TestMessage};
@@ -142,8 +142,14 @@ impl Discord {
         // Discord requires this form.
         let home = gjallarhorn_release::published("README.md").unwrap_or_else(|| "gjallarhorn".to_owned());
         let user_agent = format!("DiscordBot ({home}, {})", env!("CARGO_PKG_VERSION"));
-        let settings =
-            Settings { user_agent, extra_roots, plain_loopback: self.allow_http_loopback, ..Settings::default() };
+        let proxies = Proxies::from_environment(&environment);
+        let settings = Settings {
+            user_agent,
+            extra_roots,
+            proxies,
+            plain_loopback: self.allow_http_loopback,
+            ..Settings::default()
+        };
         Ok(Client::new(settings)?)
     }
 

@@ -6,6 +6,7 @@
 pub mod message;
 pub mod smtp;
 pub mod smtp_error;
+mod stream;
 pub mod transport;
 
 use std::collections::BTreeMap;
@@ -40,35 +41,48 @@ pub struct Mail {
 
 /// The server that accepts our mails.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "WrittenServer")]
 pub struct MailServer {
     /// Its host name, which its certificate must contain.
     pub host: String,
     /// Its port; the default is 587 for STARTTLS, 465 for TLS and 25 without encryption.
-    #[serde(default)]
     pub port: Option<u16>,
-    /// How the connection is encrypted.
-    #[serde(default)]
+    /// How the connection is encrypted; the default is TLS on port 465, and STARTTLS on all others.
     pub tls: Tls,
     /// The account.
-    #[serde(default)]
     pub username: Option<String>,
     /// A file with its password.
-    #[serde(default)]
     pub password_file: Option<SecretFile>,
-    /// An additional root certificate (PEM).
-    #[serde(default)]
+    /// An additional root certificate, or the server's self-signed one (PEM).
     pub extra_root_file: Option<PathBuf>,
-    /// Our host name in EHLO.
-    #[serde(default = "default_hello")]
+    /// Our host name in EHLO; empty for that of this machine.
     pub hello: String,
     /// The timeout of a whole transaction, from connecting to the server's last reply.
-    #[serde(default = "default_deadline")]
     pub deadline: Span<5, 300>,
 }
 
-fn default_hello() -> String {
-    "localhost".into()
+/// [`MailServer`] in the file, where the default of `tls` depends on the port.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct WrittenServer {
+    host: String,
+    port: Option<u16>,
+    tls: Option<Tls>,
+    username: Option<String>,
+    password_file: Option<SecretFile>,
+    extra_root_file: Option<PathBuf>,
+    #[serde(default)]
+    hello: String,
+    #[serde(default = "default_deadline")]
+    deadline: Span<5, 300>,
+}
+
+impl From<WrittenServer> for MailServer {
+    fn from(written: WrittenServer) -> MailServer {
+        let WrittenServer { host, port, tls, username, password_file, extra_root_file, hello, deadline } = written;
+        let tls = tls.unwrap_or(if port == Some(465) { Tls::Tls } else { Tls::Starttls });
+        MailServer { host, port, tls, username, password_file, extra_root_file, hello, deadline }
+    }
 }
 
 fn default_deadline() -> Span<5, 300> {
@@ -97,7 +111,7 @@ impl MailServer {
             Some(465) => Tls::Tls,
             _ => Tls::Starttls,
         };
-        let (hello, deadline) = (default_hello(), default_deadline());
+        let (hello, deadline) = (String::new(), default_deadline());
         let (username, password_file, extra_root_file) = (None, None, None);
         MailServer { host: host.to_owned(), port, tls, username, password_file, extra_root_file, hello, deadline }
     }

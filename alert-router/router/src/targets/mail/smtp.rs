@@ -3,17 +3,20 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
+use gjallarhorn_client::Tls;
 use gjallarhorn_service::secret::Secret;
 use lettre::address::Envelope;
 use lettre::transport::smtp::Error;
 use lettre::transport::smtp::authentication::{Credentials, Mechanism};
-use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParameters};
-use lettre::transport::smtp::commands::{Data, Mail, Rcpt};
+use lettre::transport::smtp::client::AsyncSmtpConnection;
+use lettre::transport::smtp::commands::{Data, Mail, Rcpt, Starttls};
 use lettre::transport::smtp::extension::{ClientId, MailParameter};
 use lettre::transport::smtp::response::Response;
+use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout_at};
 
 use super::smtp_error::{SmtpError, Step};
+use super::stream::{self, Encrypted};
 
 /// How the connection is encrypted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,7 +43,7 @@ pub struct SmtpSettings {
     pub login: Option<(String, Secret)>,
     /// An additional root certificate (PEM).
     pub extra_root: Option<Vec<u8>>,
-    /// Our host name in EHLO.
+    /// Our host name in EHLO; empty for that of this machine.
     pub hello: String,
     /// The timeout of the whole session.
     pub timeout: Duration,
@@ -51,13 +54,15 @@ pub struct SmtpSettings {
 pub struct Session<'a> {
     settings: &'a SmtpSettings,
     step: Step,
+    /// Whether the server has accepted a connection without TLS, and has not greeted yet.
+    awaits_plain_greeting: bool,
 }
 
 impl<'a> Session<'a> {
     /// A session that is not connected yet.
     #[must_use]
     pub fn new(settings: &'a SmtpSettings) -> Self {
-        Session { settings, step: Step::Greeting }
+        Session { settings, step: Step::Greeting, awaits_plain_greeting: false }
     }
 
     /// Sends one mail; on success the server's reply.
@@ -68,7 +73,7 @@ impl<'a> Session<'a> {
         let ends = Instant::now() + self.settings.timeout;
         match timeout_at(ends, self.run(Some((envelope, mail)))).await {
             Ok(done) => done,
-            Err(_) => Err(SmtpError::timeout(self.step, self.settings.timeout.as_secs())),
+            Err(_) => Err(self.timed_out()),
         }
     }
 
@@ -80,17 +85,16 @@ impl<'a> Session<'a> {
         let ends = Instant::now() + self.settings.timeout;
         match timeout_at(ends, self.run(None)).await {
             Ok(done) => done,
-            Err(_) => Err(SmtpError::timeout(self.step, self.settings.timeout.as_secs())),
+            Err(_) => Err(self.timed_out()),
         }
     }
 
     async fn run(&mut self, mail: Option<(&Envelope, &[u8])>) -> Result<String, SmtpError> {
-        let hello = ClientId::Domain(self.settings.hello.clone());
-        let mut connection = self.connect(&hello).await?;
+        let mut connection = self.connect().await?;
         self.login(&mut connection).await?;
         let Some((envelope, bytes)) = mail else {
             let _ = connection.quit().await;
-            return Ok(format!("{} greets", self.settings.host));
+            return Ok(format!("{} answers", self.settings.host));
         };
         let reply = self.transact(&mut connection, envelope, bytes).await;
         // The reply is known. A server that does not answer QUIT cannot change it.
@@ -120,7 +124,7 @@ impl<'a> Session<'a> {
         connection.message(mail).await
     }
 
-    async fn connect(&mut self, hello: &ClientId) -> Result<AsyncSmtpConnection, SmtpError> {
+    async fn connect(&mut self) -> Result<AsyncSmtpConnection, SmtpError> {
         let settings = self.settings;
         if settings.encryption == Encryption::None && !is_this_machine(&settings.host) {
             return Err(SmtpError::settings(
@@ -128,21 +132,43 @@ impl<'a> Session<'a> {
                 format!("{} is not this machine, and `tls: none` would send passwords in the clear", settings.host),
             ));
         }
-        let tls = (settings.encryption != Encryption::None).then(|| self.tls()).transpose()?;
-        let at_once = tls.clone().filter(|_| settings.encryption == Encryption::Tls);
-        let address = (settings.host.as_str(), settings.port);
-        let mut connection = AsyncSmtpConnection::connect_tokio1(address, Some(settings.timeout), hello, at_once, None)
-            .await
-            .map_err(|error| self.failed(&error))?;
-        if let (Encryption::StartTls, Some(tls)) = (settings.encryption, tls) {
-            self.step = Step::Tls;
-            if !connection.can_starttls() {
-                connection.abort().await;
-                return Err(SmtpError::settings(Step::Tls, "the server offers no STARTTLS"));
-            }
-            connection.starttls(tls, hello).await.map_err(|error| self.failed(&error))?;
+        let broken = |error: std::io::Error| SmtpError::connection(Step::Greeting, &error);
+        let socket = TcpStream::connect((settings.host.as_str(), settings.port)).await.map_err(broken)?;
+        let hostname = nix::unistd::gethostname().unwrap_or_default();
+        let hello = hello(&settings.hello, &hostname.to_string_lossy(), socket.local_addr().map_err(broken)?.ip());
+        if settings.encryption == Encryption::Tls {
+            return self.encrypted(socket, &hello).await;
         }
-        Ok(connection)
+        let (socket, copy) = stream::duplicate(socket).map_err(broken)?;
+        self.awaits_plain_greeting = true;
+        let plain = AsyncSmtpConnection::connect_with_transport(Box::new(copy), &hello).await;
+        self.awaits_plain_greeting = false;
+        let mut plain = plain.map_err(|error| self.failed(&error))?;
+        if settings.encryption == Encryption::None {
+            return Ok(plain);
+        }
+        self.step = Step::Tls;
+        if !plain.can_starttls() {
+            plain.abort().await;
+            return Err(SmtpError::settings(Step::Tls, "the server offers no STARTTLS"));
+        }
+        plain.command(Starttls).await.map_err(|error| self.failed(&error))?;
+        // With it goes all that the server has said without encryption.
+        drop(plain);
+        self.encrypted(socket, &hello).await
+    }
+
+    /// The TLS handshake, and EHLO after it.
+    async fn encrypted(&mut self, socket: TcpStream, hello: &ClientId) -> Result<AsyncSmtpConnection, SmtpError> {
+        let settings = self.settings;
+        self.step = Step::Tls;
+        let tls = Tls::new(settings.extra_root.as_deref());
+        let tls = tls.map_err(|error| SmtpError::settings(Step::Tls, error.to_string()))?;
+        let stream = tls.handshake(&settings.host, socket).await;
+        let stream = stream.map_err(|error| SmtpError::connection(Step::Tls, &error))?;
+        self.step = Step::Greeting;
+        let stream = Encrypted::new(stream, settings.encryption == Encryption::StartTls);
+        AsyncSmtpConnection::connect_with_transport(Box::new(stream), hello).await.map_err(|error| self.failed(&error))
     }
 
     async fn login(&mut self, connection: &mut AsyncSmtpConnection) -> Result<(), SmtpError> {
@@ -153,13 +179,12 @@ impl<'a> Session<'a> {
         connection.auth(&known, &credentials).await.map(drop).map_err(|error| self.failed(&error))
     }
 
-    fn tls(&self) -> Result<TlsParameters, SmtpError> {
-        let wrong = |error: Error| SmtpError::settings(Step::Tls, error.to_string());
-        let mut builder = TlsParameters::builder(self.settings.host.clone());
-        if let Some(pem) = &self.settings.extra_root {
-            builder = builder.add_root_certificate(Certificate::from_pem(pem).map_err(wrong)?);
+    fn timed_out(&self) -> SmtpError {
+        let mut error = SmtpError::timeout(self.step, self.settings.timeout.as_secs());
+        if self.awaits_plain_greeting {
+            error.text.push_str("; if this port expects TLS from the first byte, set `tls: tls`");
         }
-        builder.build().map_err(wrong)
+        error
     }
 
     fn failed(&self, error: &Error) -> SmtpError {
@@ -167,8 +192,37 @@ impl<'a> Session<'a> {
     }
 }
 
+/// Our name in EHLO: the configured one, else the machine's if it has a domain, else our address (RFC 5321, 4.1.4). Servers refuse
+/// `localhost` and names without a domain.
+fn hello(configured: &str, hostname: &str, address: IpAddr) -> ClientId {
+    let is_label =
+        |label: &str| !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let is_full = hostname.contains('.') && hostname.split('.').all(is_label) && !hostname.starts_with("localhost.");
+    match address {
+        _ if !configured.is_empty() => ClientId::Domain(configured.to_owned()),
+        _ if is_full => ClientId::Domain(hostname.to_owned()),
+        IpAddr::V4(address) => ClientId::Ipv4(address),
+        IpAddr::V6(address) => ClientId::Ipv6(address),
+    }
+}
+
 /// Whether a host name or address is this machine, whatever a resolver would say.
 #[must_use]
 pub fn is_this_machine(host: &str) -> bool {
     host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ehlo_has_a_name_with_a_domain_or_our_address() {
+        let said = |configured, hostname| hello(configured, hostname, [192, 168, 1, 5].into()).to_string();
+        assert_eq!(said("mail.example.org", "pi.lan"), "mail.example.org");
+        assert_eq!(said("", "pi.example.org"), "pi.example.org");
+        for hostname in ["pi", "localhost", "localhost.localdomain", "my_pi.lan", "pi.", ""] {
+            assert_eq!(said("", hostname), "[192.168.1.5]", "{hostname}");
+        }
+    }
 }

@@ -77,6 +77,12 @@ impl SmtpError {
         SmtpError { step, cause, code, text: one_line(&text) }
     }
 
+    /// The connection or its encryption could not be set up.
+    #[must_use]
+    pub fn connection(step: Step, error: &dyn std::error::Error) -> Self {
+        SmtpError { step, cause: Cause::Temporary, code: None, text: one_line(&error.to_string()) }
+    }
+
     /// The timeout passed.
     #[must_use]
     pub fn timeout(step: Step, seconds: u64) -> Self {

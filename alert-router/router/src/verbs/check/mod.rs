@@ -80,6 +80,9 @@ async fn look(config: &Config, flags: &CheckOptions) -> Result<usize> {
     for section in config.sections() {
         section.check(&credentials).await.into_iter().for_each(|(what, found)| say(what, found));
     }
+    if let Some(section) = &config.heartbeat {
+        say("heartbeat".into(), crate::serve::heartbeat::check(section, &credentials).await);
+    }
     if has_pools().await {
         say("warning".into(), Ok(BESIDE_ZFS.into()));
     }

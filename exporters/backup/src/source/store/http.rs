@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use gjallarhorn_client::{Client, Error, ErrorKind, Method, Request, Response, Settings};
+use gjallarhorn_client::{Client, Error, ErrorKind, Method, Proxies, Request, Response, Settings};
+use gjallarhorn_service::secret::environment;
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 use tokio::runtime::{Builder, Runtime};
 
@@ -57,6 +58,7 @@ impl Http {
             body_limit: BODY_LIMIT,
             extra_roots: extra_roots.map_err(not_absent)?,
             plain_anywhere: true,
+            proxies: Proxies::from_environment(&environment),
             ..Settings::default()
         };
         let client = Client::new(settings).map_err(|error| {
@@ -89,11 +91,6 @@ fn kind(error: &Error) -> FailureKind {
 fn advice(error: &Error) -> String {
     let text = error.to_string();
     match error.kind {
-        // `openssl req -x509` creates a CA certificate by default.
-        ErrorKind::Tls if text.contains("CaUsedAsEndEntity") => format!(
-            "{text}; the server uses a CA certificate as its own, create another one with \
-             `openssl req -x509 -addext basicConstraints=critical,CA:FALSE …`"
-        ),
         ErrorKind::Tls => format!("{text}; if the certificate is not from a public CA, set `ca-file`"),
         _ => text,
     }

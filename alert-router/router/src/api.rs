@@ -1,0 +1,76 @@
+//! The HTTP API of Prometheus or Alertmanager, with the password and the certificate that it needs.
+//!
+//! These servers belong to the cluster, so they are never asked through a proxy.
+
+use std::sync::Arc;
+
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use gjallarhorn_client::{Client, Error, Method, Request, Response, Settings};
+
+use crate::config::Access;
+use crate::secrets::{Credentials, Secrets};
+
+/// One server.
+#[derive(Clone, Debug)]
+pub struct Api {
+    client: Client,
+    url: String,
+    access: Access,
+    secrets: Arc<Secrets>,
+}
+
+impl Api {
+    /// The server at `url`, which may have a path. Of `limits`, the deadline and the size of a response are used.
+    ///
+    /// # Errors
+    /// The URL or the certificate is invalid.
+    pub fn new(url: &str, access: &Access, credentials: &Credentials, limits: Settings) -> Result<Api, Error> {
+        Request::new(Method::GET, url)?;
+        let extra_roots = credentials.certificate(access.extra_root_file.as_deref());
+        // Most servers in a home network have no TLS, also those with a password.
+        let client = Client::new(Settings { plain_anywhere: true, extra_roots, ..limits })?;
+        let url = url.trim_end_matches('/').to_owned();
+        Ok(Api { client, url, access: access.clone(), secrets: credentials.secrets.clone() })
+    }
+
+    /// Its URL, without a slash at the end.
+    #[must_use]
+    pub fn url(&self) -> &str {
+        &self.url
+    }
+
+    /// Reads a path, which begins with a slash.
+    ///
+    /// # Errors
+    /// No response arrives.
+    pub async fn get(&self, path: &str) -> Result<Response, Error> {
+        self.client.send(self.request(Method::GET, path)?).await
+    }
+
+    /// Sends JSON to a path.
+    ///
+    /// # Errors
+    /// No response arrives.
+    pub async fn post(&self, path: &str, json: String) -> Result<Response, Error> {
+        self.client.send(self.request(Method::POST, path)?.header("content-type", "application/json")?.body(json)).await
+    }
+
+    fn request(&self, method: Method, path: &str) -> Result<Request, Error> {
+        let request = Request::new(method, &format!("{}{path}", self.url))?;
+        match self.authorization() {
+            Some(value) => request.header("authorization", &value),
+            None => Ok(request),
+        }
+    }
+
+    /// Looked up for each request, so that a new password is used.
+    fn authorization(&self) -> Option<String> {
+        if let Some(file) = &self.access.bearer_token_file {
+            return Some(format!("Bearer {}", self.secrets.get(file)?.reveal()));
+        }
+        let basic = self.access.basic_auth.as_ref()?;
+        let pair = format!("{}:{}", basic.username, self.secrets.get(&basic.password_file)?.reveal());
+        Some(format!("Basic {}", BASE64_STANDARD.encode(pair)))
+    }
+}

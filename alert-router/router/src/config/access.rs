@@ -1,0 +1,28 @@
+//! The sections `prometheus_access` and `alertmanager_access`.
+
+use std::path::PathBuf;
+
+use gjallarhorn_service::secret::SecretFile;
+use serde::Deserialize;
+
+use super::BasicAuth;
+
+/// What the API of Prometheus or Alertmanager needs beside its URL.
+#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Access {
+    /// A user and a password.
+    pub basic_auth: Option<BasicAuth>,
+    /// A file with a bearer token.
+    pub bearer_token_file: Option<SecretFile>,
+    /// An additional root certificate, or the server's self-signed one (PEM).
+    #[serde(alias = "ca_file")]
+    pub extra_root_file: Option<PathBuf>,
+}
+
+impl Access {
+    /// The files with secrets.
+    pub(super) fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
+        self.basic_auth.iter().map(|basic| &basic.password_file).chain(&self.bearer_token_file)
+    }
+}

@@ -1,0 +1,167 @@
+//! Which certificates of servers are accepted.
+//!
+//! Trusted are Mozilla's root certificates, those of the system, and the additional ones of a client. The system's are in the
+//! distribution's usual place, or where `SSL_CERT_FILE` and `SSL_CERT_DIR` say. They are read once, before the first handshake.
+
+use std::sync::{Arc, OnceLock};
+
+use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
+use rustls::crypto::{CryptoProvider, verify_tls12_signature, verify_tls13_signature};
+use rustls::pki_types::pem::PemObject as _;
+use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
+use rustls::server::ParsedCertificate;
+use rustls::{CertificateError, DigitallySignedStruct, RootCertStore, SignatureScheme};
+use webpki_roots::TLS_SERVER_ROOTS;
+
+use crate::error::Error;
+
+static SYSTEM: OnceLock<System> = OnceLock::new();
+
+/// What the system adds to Mozilla's root certificates.
+#[derive(Debug)]
+struct System {
+    certificates: Vec<CertificateDer<'static>>,
+    /// The first file or folder that could not be read.
+    problem: Option<String>,
+}
+
+impl System {
+    fn read() -> System {
+        let found = rustls_native_certs::load_native_certs();
+        let is_new = |certificate: &CertificateDer<'static>| {
+            let mut one = RootCertStore::empty();
+            one.add(certificate.clone()).is_ok() && one.roots.iter().all(|root| !TLS_SERVER_ROOTS.contains(root))
+        };
+        let problem = found.errors.first().map(ToString::to_string);
+        System { certificates: found.certs.into_iter().filter(is_new).collect(), problem }
+    }
+}
+
+/// Reads the system's certificates, on another thread and only once.
+pub(crate) async fn read_system() {
+    if SYSTEM.get().is_none() {
+        let _ = tokio::task::spawn_blocking(|| SYSTEM.get_or_init(System::read)).await;
+    }
+}
+
+/// Which servers a client accepts.
+#[derive(Debug)]
+pub(crate) enum Trusted {
+    /// Those with a certificate of Mozilla's authorities, of the system's, or of these.
+    Also(Vec<CertificateDer<'static>>),
+    /// The one with this certificate, whoever signed it and whatever its name.
+    Only(CertificateDer<'static>),
+}
+
+impl Trusted {
+    /// The usual authorities, and those in `pem`.
+    pub(crate) fn also(pem: Option<&[u8]>) -> Result<Trusted, Error> {
+        let Some(pem) = pem else { return Ok(Trusted::Also(Vec::new())) };
+        let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
+        let certificates = certificates.map_err(|_| Error::unusable("the additional root certificates are not PEM"))?;
+        if certificates.is_empty() {
+            return Err(Error::unusable("the additional root certificates are empty"));
+        }
+        for certificate in &certificates {
+            let added = RootCertStore::empty().add(certificate.clone());
+            added.map_err(|error| Error::unusable(format!("invalid additional root certificate: {error}")))?;
+        }
+        Ok(Trusted::Also(certificates))
+    }
+
+    /// The certificate in `pem`.
+    pub(crate) fn only(pem: &[u8]) -> Result<Trusted, Error> {
+        let certificate = CertificateDer::from_pem_slice(pem);
+        certificate.map(Trusted::Only).map_err(|_| Error::unusable("the server's certificate is not PEM"))
+    }
+}
+
+/// Accepts what is trusted. That the server has the key of its certificate is always checked.
+#[derive(Debug)]
+pub(crate) struct Verifier {
+    pub(crate) trusted: Trusted,
+    pub(crate) provider: Arc<CryptoProvider>,
+}
+
+impl ServerCertVerifier for Verifier {
+    fn verify_server_cert(
+        &self,
+        certificate: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        name: &ServerName<'_>,
+        _ocsp: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, rustls::Error> {
+        let extra = match &self.trusted {
+            Trusted::Also(extra) => extra,
+            Trusted::Only(known) if known == certificate => return Ok(ServerCertVerified::assertion()),
+            Trusted::Only(_) => return Err(CertificateError::ApplicationVerificationFailure.into()),
+        };
+        let own = || extra.iter().chain(SYSTEM.get().into_iter().flat_map(|system| &system.certificates));
+        let mut roots = RootCertStore::from_iter(TLS_SERVER_ROOTS.iter().cloned());
+        roots.add_parsable_certificates(own().cloned());
+        let is_listed = own().any(|trusted| trusted == certificate);
+        let parsed = ParsedCertificate::try_from(certificate)?;
+        let algorithms = self.provider.signature_verification_algorithms.all;
+        match verify_server_cert_signed_by_trust_anchor(&parsed, &roots, intermediates, now, algorithms) {
+            // `openssl req -x509` marks its certificates as authorities. The dates are checked before this mark.
+            Err(error) if is_listed && is_authority(&error) => {}
+            signed => signed?,
+        }
+        match verify_server_name(&parsed, name) {
+            // Nor does it write a name where clients look for one. Whoever has this key could sign for any name.
+            Err(error) if is_listed && has_no_name(&error) => {}
+            named => named?,
+        }
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        verify_tls12_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        verify_tls13_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        self.provider.signature_verification_algorithms.supported_schemes()
+    }
+}
+
+/// Whether the server's own certificate is marked as an authority. rustls has no variant for this error.
+fn is_authority(error: &rustls::Error) -> bool {
+    matches!(error, rustls::Error::InvalidCertificate(CertificateError::Other(other))
+        if format!("{other:?}").contains("CaUsedAsEndEntity"))
+}
+
+fn has_no_name(error: &rustls::Error) -> bool {
+    matches!(error, rustls::Error::InvalidCertificate(CertificateError::NotValidForNameContext { presented, .. })
+        if presented.is_empty())
+}
+
+/// Why a handshake failed, for a person.
+pub(crate) fn explain(error: &rustls::Error) -> String {
+    const REMEDY: &str = "add that to the system's certificates, or name its file in the configuration";
+    let problem = SYSTEM.get().and_then(|system| system.problem.as_ref());
+    let problem = problem.map(|problem| format!(" (the system's certificates: {problem})")).unwrap_or_default();
+    match error {
+        rustls::Error::InvalidCertificate(CertificateError::UnknownIssuer) => {
+            format!("its certificate is from an unknown authority (UnknownIssuer): {REMEDY}{problem}")
+        }
+        _ if is_authority(error) => format!("it has a self-signed certificate that is not trusted: {REMEDY}{problem}"),
+        rustls::Error::InvalidMessage(_) => format!("it does not answer with TLS on this port ({error})"),
+        _ => error.to_string(),
+    }
+}
