@@ -66,6 +66,12 @@ pub struct ReportedAlert {
     pub key: AlertKey,
     /// The start that the sender last gave it. After a restart of Prometheus that is later than the one in the key.
     pub starts_at: Timestamp,
+    /// The `externalURL` of its webhook.
+    pub origin: String,
+    /// It was in an [`Event::Listed`].
+    pub was_listed: bool,
+    /// It has the annotation `evidence`.
+    pub has_evidence: bool,
     /// The sender has dropped it, and it is not known yet whether it has ended.
     pub is_lost: bool,
     /// Its annotation `nodes`, which decides whether a maintenance holds it back.
@@ -168,18 +174,26 @@ impl Engine {
     /// The firing alerts of a sender, with what [`Engine::reported_groups`] does not say.
     pub fn reported_alerts(&self, source: &str) -> Vec<ReportedAlert> {
         let groups = self.state.groups.values().filter(|group| group.open && group.source == source);
-        let reported = |alert: &TrackedAlert| ReportedAlert {
+        let reported = |(group, alert): (&Group, &TrackedAlert)| ReportedAlert {
             key: alert.key.clone(),
             starts_at: alert.senders_start(),
+            origin: group.external_url.clone(),
+            was_listed: alert.was_listed,
             is_lost: alert.is_lost(),
+            has_evidence: alert.evidence_id().is_some(),
             nodes: alert.annotations.get("nodes").map(str::to_owned),
         };
-        groups.flat_map(Group::firing).map(reported).collect()
+        groups.flat_map(|group| group.firing().map(move |alert| (group, alert))).map(reported).collect()
     }
 
     /// Whether a webhook of a sender about this alert would be ignored, because the alert has ended here.
     pub fn has_ended(&self, source: &str, alert: &Alert) -> bool {
         self.state.senders.get(source).is_some_and(|sender| sender.ended.is_over(alert))
+    }
+
+    /// When the Watchdog alert of a sender last arrived.
+    pub fn last_watchdog_at(&self, source: &str) -> Option<Timestamp> {
+        self.state.senders.get(source)?.watchdogs.last().copied()
     }
 
     /// How many alerts are unknown.

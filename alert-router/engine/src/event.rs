@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 use crate::notification::Notification;
 use crate::time::Timestamp;
-use crate::webhook::Webhook;
+use crate::webhook::{Alert, Webhook};
 
 /// One event. It is written to the journal and then applied.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -81,13 +81,20 @@ pub enum Event {
         /// The alerts.
         alerts: Vec<AlertKey>,
     },
-    /// Alertmanager's API lists these alerts again, after it had dropped them. It sends no webhook about that if they are silenced, or if
-    /// it has not reported their end.
+    /// Alertmanager's API lists these alerts for the first time, or again after it had dropped them. It sends no webhook about that if they
+    /// are silenced, or if it has not reported their end.
     Listed {
         /// The configured name of the sender.
         source: String,
         /// The alerts.
         alerts: Vec<AlertKey>,
+    },
+    /// Alertmanager's API has this Watchdog alert. Its evidence counts, but it does not show that webhooks arrive.
+    Reported {
+        /// The configured name of the sender.
+        source: String,
+        /// The alert.
+        watchdog: Box<Alert>,
     },
     /// A person closes the unknown alerts of a group, because what they are about was removed. Only a new sight of the fault opens them again.
     Removed {

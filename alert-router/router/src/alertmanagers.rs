@@ -67,6 +67,12 @@ impl Alertmanagers {
                 all.silences.extend(get::<Vec<Silence>>(server, "/api/v2/silences").await?);
             }
         }
+        if all.hides_muting() {
+            for server in &self.servers {
+                let status = get::<Value>(server, "/api/v2/status").await?;
+                all.configurations.extend(status["config"]["original"].as_str().map(str::to_owned));
+            }
+        }
         Ok(all)
     }
 

@@ -130,6 +130,7 @@ fn kind(event: &Event) -> &'static str {
         Event::Maintenance { .. } => "maintenance",
         Event::Gone { .. } => "gone",
         Event::Listed { .. } => "listed",
+        Event::Reported { .. } => "reported",
         Event::Removed { .. } => "removed",
         Event::Acknowledged { .. } => "acknowledged",
         Event::Suppressed { .. } => "suppressed",

@@ -274,8 +274,10 @@ fn attempt_json(row: &Row<'_>) -> rusqlite::Result<Value> {
     }))
 }
 
-/// Transitions looked up ahead: twenty years of two each.
-const TRANSITIONS: usize = 40;
+/// Transitions looked up ahead: with two a year, they reach from 1970 to 2080.
+const TRANSITIONS: usize = 220;
+/// The first day of 2025.
+const EARLIEST_PRESENT: Timestamp = Timestamp::from_secs(1_735_689_600);
 
 /// `2026-11-24 08:12:03`, local.
 #[must_use]
@@ -298,16 +300,19 @@ pub fn rfc3339(at_ms: i64) -> String {
     jiff::Timestamp::from_millisecond(at_ms).map(|at| at.to_string()).unwrap_or_default()
 }
 
-/// This machine's zone from `now` on.
+/// This machine's zone, also for the time after its clock has been set.
 #[must_use]
 pub fn zone(now: Timestamp) -> Zone {
-    let Ok(start) = jiff::Timestamp::from_millisecond(now.0) else { return Zone::default() };
-    let system = TimeZone::system();
-    let first = (now, system.to_offset(start).seconds());
-    let later = system
-        .following(start)
-        .take(TRANSITIONS)
-        .map(|change| (Timestamp(change.timestamp().as_millisecond()), change.offset().seconds()));
+    offsets(&TimeZone::system(), now)
+}
+
+/// The offsets of a zone. A machine without a battery boots in 1970, so `now` may be decades before the present.
+fn offsets(zone: &TimeZone, now: Timestamp) -> Zone {
+    let from = now.min(EARLIEST_PRESENT);
+    let Ok(start) = jiff::Timestamp::from_millisecond(from.0) else { return Zone::default() };
+    let first = (from, zone.to_offset(start).seconds());
+    let later = zone.following(start).take(TRANSITIONS);
+    let later = later.map(|change| (Timestamp(change.timestamp().as_millisecond()), change.offset().seconds()));
     Zone { offsets: std::iter::once(first).chain(later).collect() }
 }
 

@@ -14,6 +14,7 @@ pub(crate) fn send(to: &Alertmanager, name: &str) -> Result<()> {
     let alert = json!([{
         "labels": { "alertname": name, "instance": "odin", "severity": "critical" },
         "annotations": { "summary": format!("odin: {name}, can lose 0 more disks. Replace one now") },
+        "startsAt": "2026-01-05T02:10:00Z",
         "endsAt": "2099-01-01T00:00:00Z",
     }]);
     let url = format!("http://127.0.0.1:{}/api/v2/alerts", to.port);

@@ -16,8 +16,6 @@ use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Labels, Status};
 
-/// A rule ends an alert at its next evaluation. An end that comes later after the last one is an expiry.
-const NEXT_EVALUATION: Duration = Duration::from_secs(210);
 /// How long Alertmanager keeps an alert that Prometheus no longer sends.
 const EXPIRY: Duration = Duration::from_secs(240);
 
@@ -63,7 +61,9 @@ impl<'a> Reader<'a> {
     pub(super) fn read<'w>(&self, sent: &'w Alert, ended: Option<&EndedAlerts>) -> Option<Reading<'w>> {
         let Some(known) = self.firing.get(sent.fingerprint.as_str()) else {
             let is_over = ended.is_some_and(|ended| ended.is_over(sent));
-            return (!is_over).then(|| self.read_new(sent));
+            // After a restart a rule may fire once more, only to say that the alert is over.
+            let is_healthy = Evidence::of(sent).is_some_and(|evidence| evidence.finding == Finding::Healthy);
+            return (!is_over && !is_healthy).then(|| self.read_new(sent));
         };
         let verdict = match Evidence::of(sent) {
             Some(evidence) => self.by_evidence(sent, evidence, Some(known)),
@@ -76,6 +76,12 @@ impl<'a> Reader<'a> {
         if matches!(verdict, Verdict::Lost | Verdict::Outdated) {
             let (status, starts_at) = (Status::Firing, known.key.starts_at);
             *merged.to_mut() = Alert { status, starts_at, ends_at: None, annotations: Labels::new(), ..sent.clone() };
+        }
+        if let Some(evidence) = Evidence::of(sent).filter(|evidence| evidence.finding == Finding::Healthy)
+            && verdict != Verdict::Outdated
+        {
+            let merged = merged.to_mut();
+            (merged.status, merged.ends_at) = (Status::Resolved, Some(evidence.evaluated));
         }
         Some(Reading { merged, sent, verdict })
     }
@@ -98,8 +104,7 @@ impl<'a> Reader<'a> {
     fn by_evidence(&self, sent: &Alert, evidence: Evidence<'_>, known: Option<&TrackedAlert>) -> Verdict {
         let newest = known.map(TrackedAlert::evaluated).unwrap_or_default();
         let ends_at = sent.ends_at.unwrap_or(self.at);
-        let is_ended_by_rule = sent.status == Status::Resolved && ends_at.since(evidence.evaluated) < NEXT_EVALUATION;
-        if is_ended_by_rule {
+        if sent.status == Status::Resolved && evidence.is_ended_by_rule(ends_at) {
             let is_other_firing = known.is_some_and(|known| known.senders_start() != sent.starts_at);
             return match evidence.finding {
                 _ if is_other_firing && is_outdated(ends_at, newest) => Verdict::Outdated,
@@ -110,6 +115,7 @@ impl<'a> Reader<'a> {
         }
         match sent.status {
             _ if is_outdated(evidence.evaluated, newest) => Verdict::Outdated,
+            _ if evidence.finding == Finding::Healthy => Verdict::Ended(Ending::Recovered),
             Status::Resolved => Verdict::Lost,
             // A second Alertmanager, in which it has not expired yet.
             Status::Firing if evidence.evaluated == newest && known.is_some_and(TrackedAlert::is_lost) => {

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use super::Context;
 use super::webhook::ReceivedWebhook;
 use crate::names::{AlertKey, GroupId};
+use crate::state::heartbeat::Heartbeat;
 use crate::state::{Group, State, TrackedAlert};
+use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
 impl State {
@@ -35,16 +37,24 @@ impl State {
         }
     }
 
-    /// These alerts are no longer lost.
-    pub(super) fn find_lost(&mut self, context: &mut Context<'_>, source: &str, listed: &[AlertKey]) {
+    /// These alerts are not lost.
+    pub(super) fn record_listed(&mut self, context: &mut Context<'_>, source: &str, listed: &[AlertKey]) {
         let listed: BTreeSet<&AlertKey> = listed.iter().collect();
-        let is_found = |alert: &TrackedAlert| alert.is_lost() && listed.contains(&alert.key);
+        let is_found = |alert: &TrackedAlert| listed.contains(&alert.key);
         let ids = self.groups_with(source, is_found);
         self.judge(context, &ids, |alert, doubts| {
-            if is_found(alert) {
+            alert.was_listed |= is_found(alert);
+            if is_found(alert) && alert.is_lost() {
                 doubts.clear(alert);
             }
         });
+    }
+
+    /// Applies the evidence of a Watchdog alert that no webhook has brought.
+    pub(super) fn read_listed_watchdog(&mut self, context: &mut Context<'_>, source: &str, watchdog: &Alert) {
+        if let Some(report) = Report::of(watchdog) {
+            self.apply_report(context, source, &Heartbeat::new(watchdog, Some(&report), context.at), Some(&report));
+        }
     }
 }
 

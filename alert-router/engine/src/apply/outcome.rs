@@ -260,7 +260,10 @@ impl Group {
             delivery.data_sent_at = Some(at);
             return;
         }
-        if notification.is_complete() {
+        // A digest of new alerts does not replace the edit of a main message.
+        let needs_edit =
+            delivery.main_message.is_some() && matches!(notification.kind, Kind::Digest(Digest::Storm | Digest::Held));
+        if notification.is_complete() && !needs_edit {
             delivery.sent_revision = delivery.sent_revision.max(notified.revision);
         }
         delivery.end_sent |= shows_end

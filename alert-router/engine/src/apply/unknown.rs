@@ -16,8 +16,6 @@ use crate::webhook::evidence::{Finding, Report};
 
 /// How long the end of an alert without evidence waits for the end of the Watchdog alert.
 const END_WAIT: Duration = Duration::from_secs(115);
-/// If Prometheus sent its Watchdog alert no longer than this before an end, it would have sent that alert in time, too.
-const ALIVE_AT_END: Duration = Duration::from_secs(60);
 /// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.
 const RESTORED_WITHIN: Duration = Duration::from_secs(3600);
 /// The Watchdog alert may be one evaluation behind other rules.
@@ -206,7 +204,7 @@ fn end_of_lost(
     }
     let dropped_at = alert.certainty.as_ref()?.dropped_at.unwrap_or(at);
     let was_alive = |heartbeat: &&Heartbeat| match heartbeat.evaluated {
-        Some(evaluated) if evaluated.after(ALIVE_AT_END) >= dropped_at => true,
+        Some(evaluated) if evaluated > dropped_at => true,
         _ => at.since(doubt.noticed_at) >= END_WAIT,
     };
     let heartbeat = heartbeats.steady(alert, at).find(was_alive)?;

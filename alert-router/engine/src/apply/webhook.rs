@@ -19,6 +19,8 @@ use crate::webhook::{Alert, Status, Webhook};
 const WATCHDOG: &str = "Watchdog";
 /// An alert that only inhibits others inside Alertmanager.
 const INFO_INHIBITOR: &str = "InfoInhibitor";
+/// The beginning of the group key of a webhook that the router has made from Alertmanager's API. Its receiver may be a guess.
+const FROM_API: &str = "api:";
 /// The most groups with the same labels that are compared with a new one. Without group labels a sender may have many.
 const MAX_COMPARED: usize = 16;
 /// The most aliases that are stored.
@@ -189,7 +191,8 @@ impl State {
     }
 
     fn record_receiver(&mut self, received: &ReceivedWebhook<'_>) {
-        if let Some(sender) = self.senders.get_mut(received.source) {
+        let is_sent = !received.webhook.group_key.starts_with(FROM_API);
+        if let Some(sender) = self.senders.get_mut(received.source).filter(|_| is_sent) {
             sender.record_receiver(&received.webhook.receiver);
         }
     }

@@ -132,13 +132,14 @@ fn digest_for(
 /// Whether a notification may be part of a digest of this kind.
 fn fits(candidate: &Candidate<'_>, digest: Digest) -> bool {
     let kind = candidate.pending.kind;
+    let is_news = matches!(kind, Kind::Firing | Kind::Escalated | Kind::Joined);
     let same_kind = match digest {
-        Digest::Storm => kind == Kind::Firing,
+        Digest::Storm => is_news,
         Digest::AlreadyFiring => kind == Kind::Firing && candidate.pending.severity < Severity::Critical,
         Digest::Resolved => matches!(kind, Kind::Resolved | Kind::ResolvedLate),
         Digest::Changes => matches!(kind, Kind::Repost | Kind::Data),
         Digest::Infos => candidate.is_info(),
-        Digest::Held => candidate.pending.held && matches!(kind, Kind::Firing | Kind::ResolvedLate),
+        Digest::Held => candidate.pending.held && (is_news || kind == Kind::ResolvedLate),
     };
     same_kind && !candidate.pending.send_separately && !candidate.group.is_notice()
 }

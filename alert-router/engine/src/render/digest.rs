@@ -5,7 +5,9 @@ use std::time::Duration;
 
 use super::content::{self, Content};
 use super::line::{self, CLOSED, RESOLVED, UNKNOWN};
+use super::links;
 use crate::describe::{self, MAX_TEXT};
+use crate::names::GroupId;
 use crate::notification::{Digest, Notification};
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State};
@@ -17,9 +19,12 @@ const MAX_TARGET: usize = 24;
 
 /// The content of a digest.
 pub(super) fn content(state: &State, policy: &Policy, notification: &Notification, kind: Digest) -> Content {
-    let mut groups: Vec<&Group> =
-        notification.groups.iter().filter_map(|notified| state.groups.get(&notified.group)).collect();
-    groups.sort_by_key(|group| (Reverse(group.open), Reverse(group.severity()), group.opened_at, group.started_at()));
+    let mut sorted: Vec<(&GroupId, &Group)> =
+        notification.groups.iter().filter_map(|notified| state.groups.get_key_value(&notified.group)).collect();
+    sorted.sort_by_key(|(_, group)| {
+        (Reverse(group.open), Reverse(group.severity()), group.opened_at, group.started_at())
+    });
+    let groups: Vec<&Group> = sorted.iter().map(|(_, group)| *group).collect();
     let severity = groups.iter().filter(|group| group.open).map(|group| group.severity()).max();
     let alerts = groups.iter().map(|group| describe::alert_count(group)).sum();
     let (title, text) = match already_firing(state, notification, kind, &groups) {
@@ -42,6 +47,10 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
         severity: severity.unwrap_or(notification.severity),
         alerts: content::all_alerts(&groups),
         attach_list: true,
+        links: sorted
+            .first()
+            .map(|(id, first)| links::for_digest(id, first, policy, notification.at))
+            .unwrap_or_default(),
         omissions: omissions(&groups),
         since: groups.iter().map(|group| group.started_at()).min(),
         footer: format!("{} groups", groups.len()),
@@ -65,7 +74,9 @@ fn mark(groups: &[&Group], severity: Option<Severity>) -> &'static str {
 fn already_firing(state: &State, notification: &Notification, kind: Digest, groups: &[&Group]) -> Option<String> {
     let target = &notification.attempt.target;
     let added_at = state.target_states.get(target)?.added_at;
-    let all_before = kind == Digest::Storm && groups.iter().all(|group| group.started_at() < added_at);
+    let unsent: usize = notification.groups.iter().map(|notified| notified.alerts.len()).sum();
+    let is_first = unsent == groups.iter().map(|group| group.alerts.len()).sum::<usize>();
+    let all_before = kind == Digest::Storm && is_first && groups.iter().all(|group| group.started_at() < added_at);
     (all_before || kind == Digest::AlreadyFiring)
         .then(|| format!("already firing when {}", cause(state.first_event_at, added_at, &target.0)))
 }
@@ -130,7 +141,8 @@ fn count(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
 fn first_line(delay: &str, count: &str, groups: &[&Group], attached: bool) -> String {
     let (before, after) = (format!("{delay}{count}. First: "), if attached { ". Full list attached" } else { "" });
     let room = MAX_TEXT.saturating_sub(units(&before) + units(after));
-    let first = groups.first().map(|group| cut(&group.subject, room.max(20))).unwrap_or_default();
+    let subject = |group: &&Group| if group.open { describe::subject(group) } else { group.subject.clone() };
+    let first = cut(&groups.first().map(subject).unwrap_or_default(), room.max(20));
     format!("{before}{first}{after}")
 }
 
@@ -138,10 +150,10 @@ fn critical_alerts(groups: &[&Group]) -> usize {
     groups.iter().flat_map(|group| group.firing()).filter(|alert| alert.severity == Severity::Critical).count()
 }
 
-/// The time between the opening of the first and the last group, at least a minute.
+/// The time between the newest alerts of the first and the last group, at least a minute.
 fn opening_time(groups: &[&Group]) -> String {
-    let first = groups.iter().map(|group| group.opened_at).min().unwrap_or_default();
-    let last = groups.iter().map(|group| group.opened_at).max().unwrap_or_default();
+    let newest = || groups.iter().filter_map(|group| group.firing().map(|alert| alert.changed_at).max());
+    let (first, last) = (newest().min().unwrap_or_default(), newest().max().unwrap_or_default());
     duration(last.since(first).max(Duration::from_secs(60)))
 }
 

@@ -194,7 +194,7 @@ fn fields(content: &Content) -> Vec<Field> {
 /// One row of link buttons. Discord accepts only URLs whose host contains a dot; the mail contains the others.
 fn buttons(links: &[links::Link]) -> Vec<Link> {
     let accepted = links.iter().filter(|link| link.host_has_dot).take(5);
-    accepted.map(|link| Link { label: link.label.to_owned(), url: link.url.clone() }).collect()
+    accepted.map(|link| Link { label: link.label.clone(), url: link.url.clone() }).collect()
 }
 
 /// The list of all alerts as a file. Mails use it, too.

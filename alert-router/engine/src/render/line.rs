@@ -74,7 +74,7 @@ pub(super) fn alert_mark(alert: &TrackedAlert) -> &'static str {
 pub(super) fn open_text(group: &Group, policy: &Policy, now: Timestamp) -> String {
     let text = describe::group_text(group);
     match group.unknown_since() {
-        Some(since) => unknown::no_data(&text, since, now, &policy.zone),
+        Some(since) => unknown::no_data(&text, since, now, &policy.zone, false),
         None => text,
     }
 }
@@ -85,7 +85,10 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
     let delay = delay(policy, notification);
     let text = match notification.kind {
         _ if group.stale => stale(group, now),
-        _ if group.unknown_since().is_some() => open_text(group, policy, now),
+        kind if group.unknown_since().is_some() => {
+            let since = group.unknown_since().unwrap_or(now);
+            unknown::no_data(&describe::group_text(group), since, now, &policy.zone, kind == Kind::Reminder)
+        }
         _ if group.is_notice() && group.open => describe::group_text(group),
         _ if !group.open && group.ending() != Ending::Recovered => unknown::ended(group),
         _ if !group.open && notification.kind == Kind::ResolvedLate => {

@@ -18,7 +18,7 @@ const MAX_URL: usize = 512;
 /// A link. Its URL is http or https and contains only ASCII characters that are safe in an HTML attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Link {
-    pub(super) label: &'static str,
+    pub(super) label: String,
     pub(super) url: String,
     /// Whether the host contains a dot. Discord accepts no other for a button.
     pub(super) host_has_dot: bool,
@@ -96,7 +96,7 @@ fn link(label: &'static str, url: &str) -> Option<Link> {
     let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
     let host = authority.rsplit_once(':').map_or(authority, |(host, _)| host);
     (safe && url.len() <= MAX_URL && !host.is_empty() && !authority.contains('@')).then(|| Link {
-        label,
+        label: label.to_owned(),
         url: url.to_owned(),
         host_has_dot: host.trim_matches('.').contains('.'),
     })
@@ -126,6 +126,15 @@ fn percent_encode(text: &str) -> String {
         }
     }
     encoded
+}
+
+/// The links of a digest: to the router's list of all alerts, and those of the group that its line names as the first.
+pub(super) fn for_digest(id: &GroupId, first: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
+    let Some(alert) = super::content::main_alert(first).filter(|_| first.open) else { return Vec::new() };
+    let home = policy.action_links.as_ref().and_then(|links| links.url.rfind('/').map(|end| &links.url[..=end]));
+    let of_first = |link: Link| Link { label: format!("First: {}", link.label), ..link };
+    let all = home.and_then(|url| link("All alerts", url));
+    all.into_iter().chain(for_alert(id, first, alert, policy, at).into_iter().map(of_first)).collect()
 }
 
 #[cfg(test)]

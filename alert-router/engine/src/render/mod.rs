@@ -185,7 +185,7 @@ fn render(content: &Content, notification: &Notification) -> PushMessage {
     }
     let mut text = parts.join("\n\n");
     text.truncate(text.floor_char_boundary(MAX_TEXT));
-    let link = |link: &links::Link| Link { label: link.label.to_owned(), url: link.url.clone() };
+    let link = |link: &links::Link| Link { label: link.label.clone(), url: link.url.clone() };
     PushMessage {
         title: content.line.clone(),
         text,

@@ -15,8 +15,9 @@ use crate::time::{Timestamp, Zone};
 const MAX_NAMED: usize = 5;
 
 /// `odin: no data since 02:10, last seen: pool tank SUSPENDED`, for the text `odin: pool tank SUSPENDED`.
-pub(super) fn no_data(text: &str, since: Timestamp, now: Timestamp, zone: &Zone) -> String {
-    last_seen(text, &format!("no data since {}", day_and_time(since, now, zone)))
+pub(super) fn no_data(text: &str, since: Timestamp, now: Timestamp, zone: &Zone, is_reminder: bool) -> String {
+    let still = if is_reminder { "still " } else { "" };
+    last_seen(text, &format!("{still}no data since {}", day_and_time(since, now, zone)))
 }
 
 /// `odin: removed, last seen: pool tank SUSPENDED`, for a group that has not recovered.

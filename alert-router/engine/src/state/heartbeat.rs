@@ -42,6 +42,18 @@ pub(crate) struct Heartbeat {
 }
 
 impl Heartbeat {
+    /// A Watchdog alert that arrived at `at`.
+    pub(crate) fn new(watchdog: &Alert, report: Option<&Report<'_>>, at: Timestamp) -> Self {
+        Self {
+            labels: PackedLabels::new(watchdog.labels.iter().map(|(name, value)| (name.as_str(), value.as_str()))),
+            started: report.map_or(watchdog.starts_at, |report| report.started),
+            evaluated: report.map(|report| report.evaluated),
+            arrived_at: at,
+            back_at: None,
+            has_ended: watchdog.status == Status::Resolved,
+        }
+    }
+
     /// Whether it may come from the same Prometheus as an alert, or from a replica of it: their external labels agree.
     pub(crate) fn covers(&self, alert: &TrackedAlert) -> bool {
         let is_external = |name: &str| !["alertname", "severity"].contains(&name) && !REPLICA_LABELS.contains(&name);
@@ -102,14 +114,7 @@ impl SenderState {
         at: Timestamp,
     ) -> Option<Heartbeat> {
         let timeout = self.watchdog_timeout(policy);
-        let mut new = Heartbeat {
-            labels: PackedLabels::new(watchdog.labels.iter().map(|(name, value)| (name.as_str(), value.as_str()))),
-            started: report.map_or(watchdog.starts_at, |report| report.started),
-            evaluated: report.map(|report| report.evaluated),
-            arrived_at: at,
-            back_at: None,
-            has_ended: watchdog.status == Status::Resolved,
-        };
+        let mut new = Heartbeat::new(watchdog, report, at);
         // Another project's Watchdog alert may have the same labels.
         let is_same = |known: &Heartbeat| known.labels == new.labels && known.evaluated.is_some() == report.is_some();
         if let Some(index) = self.heartbeats.iter().position(is_same) {

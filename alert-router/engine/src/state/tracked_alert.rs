@@ -52,6 +52,9 @@ pub(crate) struct TrackedAlert {
     pub(crate) superseded: bool,
     /// The sender's last complete webhook did not contain it. It may be silenced or inhibited, so it has not ended.
     pub(crate) absent: bool,
+    /// Alertmanager's API has listed it, so its absence there means something.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) was_listed: bool,
     /// No new notification is sent for it before this time, because it may be a late copy or flaps.
     pub(crate) held_until: Option<Timestamp>,
     /// Whether another alert inhibits it.
@@ -113,6 +116,7 @@ impl TrackedAlert {
             announced_before: false,
             superseded: false,
             absent: false,
+            was_listed: false,
             held_until: None,
             inhibition: Inhibition::None,
             certainty: None,

@@ -1,9 +1,11 @@
 //! The annotation `evidence`, in which this project's rules say what Prometheus saw last (rules/README.md).
 //!
-//! An alert has one line, `STATE EVALUATED LAST_SEEN ID`. The Watchdog alert begins with `running EVALUATED STARTED Watchdog`, and
+//! An alert has the line `STATE EVALUATED LAST_SEEN ID`, and from its second evaluation on `interval SECONDS`. Other lines are ignored.
+//! The Watchdog alert begins with `running EVALUATED STARTED Watchdog`, and
 //! then has such a line for each alert that has no data or ended lately. Times are whole seconds by the clock of Prometheus.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use super::Alert;
 use crate::time::Timestamp;
@@ -16,6 +18,8 @@ pub(super) const MAX_BYTES: usize = 128 << 10;
 const MAX_WITHOUT_DATA: usize = 100;
 /// The longest id, in bytes.
 const MAX_ID: usize = 1024;
+/// The latest time of the next evaluation. By default an alert expires after four minutes.
+const NEXT_EVALUATION: Duration = Duration::from_secs(210);
 /// The first second of the year 3000.
 const MAX_SECONDS: i64 = 32_503_680_000;
 
@@ -40,12 +44,26 @@ pub(crate) struct Evidence<'a> {
     /// When the fault was last seen.
     pub(crate) last_seen: Timestamp,
     pub(crate) id: &'a str,
+    /// The time between the last two evaluations.
+    interval: Option<Duration>,
 }
 
 impl<'a> Evidence<'a> {
     /// The evidence of an alert; `None` if it has none that can be read.
     pub(crate) fn of(alert: &'a Alert) -> Option<Self> {
-        Self::read(alert.annotations.get(ANNOTATION)?).filter(|evidence| !evidence.id.contains('\n'))
+        let mut lines = alert.annotations.get(ANNOTATION)?.trim_start().lines();
+        let first = Self::read(lines.next()?)?;
+        let seconds = lines.find_map(|line| line.trim().strip_prefix("interval ")?.parse::<u16>().ok());
+        Some(Self {
+            interval: seconds.filter(|seconds| *seconds > 0).map(|seconds| Duration::from_secs(seconds.into())),
+            ..first
+        })
+    }
+
+    /// Whether an end at this time is that of the next evaluation. Alertmanager lets an alert expire after four or more.
+    pub(crate) fn is_ended_by_rule(&self, ends_at: Timestamp) -> bool {
+        let longest = self.interval.map(|interval| 3 * interval + Duration::from_millis(500));
+        ends_at.since(self.evaluated) <= longest.map_or(NEXT_EVALUATION, |longest| longest.min(NEXT_EVALUATION))
     }
 
     fn read(line: &'a str) -> Option<Self> {
@@ -58,7 +76,7 @@ impl<'a> Evidence<'a> {
             "expired" => Finding::Expired,
             _ => return None,
         };
-        Some(Self { finding, evaluated, last_seen: last_seen.min(evaluated), id })
+        Some(Self { finding, evaluated, last_seen: last_seen.min(evaluated), id, interval: None })
     }
 }
 
@@ -93,7 +111,7 @@ impl<'a> Report<'a> {
     /// Of two lines about one alert, the one by which it is still open counts.
     fn add(&mut self, line: &'a str) {
         let Some(evidence) = Evidence::read(line) else {
-            self.is_complete = false;
+            self.is_complete &= !line.trim_start().starts_with("no_data");
             return;
         };
         let known = self.lines.entry(evidence.id).or_insert(evidence);
@@ -122,15 +140,33 @@ mod tests {
     #[test]
     fn an_id_is_the_rest_of_the_line() {
         let [evaluated, last_seen] = [500, 200].map(Timestamp::from_secs);
-        let wanted = Evidence { finding: Finding::NoData, evaluated, last_seen, id: "BackupLost/critical/my photos" };
+        let wanted = Evidence {
+            finding: Finding::NoData,
+            evaluated,
+            last_seen,
+            id: "BackupLost/critical/my photos",
+            interval: None,
+        };
         assert_eq!(Evidence::of(&with("no_data 500 200 BackupLost/critical/my photos\n")), Some(wanted));
+    }
+
+    #[test]
+    fn an_end_after_more_than_three_evaluations_is_an_expiry() {
+        for (lines, latest) in
+            [("", 210), ("\nnew 1\n interval 5\n", 15), ("\ninterval 120", 210), ("\ninterval 0", 210)]
+        {
+            let alert = with(&format!("fault 1000 1000 a{lines}"));
+            let by_rule =
+                |seconds: i64| Evidence::of(&alert).unwrap().is_ended_by_rule(Timestamp::from_secs(1000 + seconds));
+            assert_eq!([by_rule(latest), by_rule(latest + 1)], [true, false], "{lines}");
+        }
     }
 
     #[test]
     fn a_broken_line_is_no_evidence() {
         let long = format!("fault 1 1 {}", "x".repeat(MAX_ID + 1));
         let broken = ["", "fault 1 1", "fault 1 1 ", "Fault 1 1 a", "fault -1 1 a", "fault 1.7e+09 1 a", &long];
-        for text in broken.into_iter().chain(["fault 99999999999999 1 a", "fault 1 1 a\nhealthy 2 2 b", "<no value>"]) {
+        for text in broken.into_iter().chain(["fault 99999999999999 1 a", "<no value>"]) {
             assert_eq!(Evidence::of(&with(text)), None, "{text}");
         }
     }
@@ -143,7 +179,8 @@ mod tests {
         };
         let many = |count| (0..count).map(|number| format!("no_data 900 800 {number}\n")).collect::<String>();
         assert_eq!(read("\n  no_data 900 800 a\nhealthy 850 850 b\n"), Some((2, true)));
-        assert_eq!(read("no_data 900 800 a\nerror in a template"), Some((1, false)));
+        assert_eq!(read("no_data 900 800 a\nno_data 900 NaN b"), Some((1, false)));
+        assert_eq!(read("no_data 900 800 a\ninterval 15"), Some((1, true)));
         assert_eq!(read("no_data 900 800 a\nhealthy 850 850 b…"), Some((1, false)));
         assert_eq!([read(&many(99)), read(&many(100))], [Some((99, true)), Some((100, false))]);
         assert_eq!(Report::of(&with("healthy 850 850 b")), None);

@@ -310,3 +310,19 @@ fn a_standing_warning_is_repeated_once_a_day_and_by_day() {
     }
     assert_eq!(hours, [10, 10]);
 }
+
+#[test]
+fn criticals_that_join_many_groups_ring_once_and_each_message_is_edited() {
+    let mut world = World::new(policy());
+    for n in 0..23 {
+        world.receive(hook(&format!("g{n}"), &[critical(&format!("p{n}"))])).deliver_all(&discord());
+    }
+    world.wait(HOUR);
+    for n in 0..23 {
+        world.receive(hook(&format!("g{n}"), &[critical(&format!("p{n}")), critical(&format!("new{n}"))]));
+    }
+    let digest = world.deliver_next(&discord());
+    let message = world.discord(&digest);
+    assert!(message.content.starts_with("🔴 46 alerts in 1 min") && !message.silent, "{}", message.content);
+    assert_eq!(world.deliver_all(&discord()), [Kind::Edit; 23]);
+}

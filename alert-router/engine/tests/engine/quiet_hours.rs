@@ -1,6 +1,8 @@
 //! At night only critical alerts make a sound. The rest comes in the morning, in one message.
 
-use gjallarhorn_engine::{Digest, Kind, Next, Policy, QuietHours, Route, Target, TargetName};
+use gjallarhorn_engine::{
+    ActionLinks, Capabilities, Digest, Kind, Next, Policy, QuietHours, Route, Target, TargetName,
+};
 
 use crate::support::{HOUR, MINUTE, World, critical, discord, hook, info, over, policy, warning};
 
@@ -82,10 +84,27 @@ fn infos_a_silent_target_and_a_route_without_quiet_hours_do_not_wait() {
 
 #[test]
 fn six_warnings_that_arrive_at_odd_milliseconds_ring_once() {
-    let mut world = World::new(night());
+    let (ntfy, mut policy) = (TargetName("ntfy".to_owned()), night());
+    let can = Capabilities { edit: false, attach: false, thread: false, greylisting: false };
+    policy.targets.insert(ntfy.clone(), Target { can, ..Target::default() });
+    let mut world = World::new(policy);
     for pool in ["a", "b", "c", "d", "e", "f"] {
         world.now.0 += 1370;
         world.receive(hook(pool, &[warning(pool)]));
     }
-    assert_eq!(world.wait(UNTIL_MORNING - 30).deliver_all(&discord()), [Kind::Digest(Digest::Held)]);
+    assert_eq!([world.deliver_all(&discord()), world.deliver_all(&ntfy)], [[], []]);
+    world.wait(UNTIL_MORNING - 30);
+    assert_eq!([world.deliver_all(&discord()), world.deliver_all(&ntfy)], [[Kind::Digest(Digest::Held)]; 2]);
+}
+
+#[test]
+fn the_message_of_the_morning_has_buttons() {
+    let (url, sign) = ("https://home.example.org/alerts/act".to_owned(), std::sync::Arc::new(|_: &str| "x".to_owned()));
+    let mut world = World::new(Policy { action_links: Some(ActionLinks { url, can_silence: true, sign }), ..night() });
+    world.receive(hook("a", &[warning("tank")])).receive(hook("b", &[warning("usb")]));
+    let digest = world.wait(UNTIL_MORNING).deliver_next(&discord());
+    let links = world.discord(&digest).links;
+    let labels: Vec<&str> = links.iter().map(|link| link.label.as_str()).collect();
+    assert_eq!(labels, ["All alerts", "First: I'm on it", "First: Silence 4 h"]);
+    assert_eq!(links[0].url, "https://home.example.org/alerts/");
 }

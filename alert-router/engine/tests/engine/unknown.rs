@@ -258,7 +258,11 @@ fn a_dead_prometheus_makes_alerts_unknown_under_its_silence() {
         let groups = house.world.engine.firing_groups();
         assert_eq!((groups[0].cause.as_ref(), groups[1].cause.as_ref()), (Some(&groups[1].id), None));
         house.pass(4 * HOUR);
-        assert_eq!(house.take(), [format!("RING {NO_DATA}")], "a reminder, without a webhook");
+        assert_eq!(
+            house.take(),
+            [format!("RING {}", NO_DATA.replace("no data", "still no data"))],
+            "a reminder, without a webhook"
+        );
     }
 }
 
@@ -389,4 +393,21 @@ fn replicas_of_prometheus_give_one_alert() {
     house.world.receive(hook("ZfsPoolSuspended", &[over(&replica("a")), replica("b")]));
     assert!(!house.run(30, &[]).marks().contains(['❔', '⚪', '✅']), "one replica has stopped");
     assert_eq!(house.run(1, &[("healthy", &suspended())]).marks(), "✅ ✅");
+}
+
+#[test]
+fn an_alert_that_fires_once_more_to_say_that_it_is_healthy_is_over() {
+    let mut house = House::in_trouble();
+    let again = seen(&Alert { starts_at: house.world.now, ..suspended() }, "healthy", house.world.now, START);
+    assert_eq!(house.send(&again).pass(30).send(&over(&again)).pass(10).marks(), "✅ ✅");
+    assert_eq!(House::new(policy()).send(&again).pass(30).send(&over(&again)).take(), NOTHING);
+}
+
+#[test]
+fn a_watchdog_that_only_the_api_has_ends_an_alert_and_is_no_heartbeat() {
+    let mut house = House::without_watchdog(policy());
+    house.fault(&suspended()).pass(60).take();
+    let watchdog = Box::new(house.watchdog(house.world.now, &[("healthy", &suspended())]));
+    house.world.apply(&Event::Reported { source: "am".to_owned(), watchdog });
+    assert_eq!(house.pass(100 * HOUR).marks(), "✅ ✅");
 }

@@ -1,3 +1,7 @@
+use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppression};
+use serde_json::{Value, json};
+
+use super::comparison::suppressed;
 use super::*;
 
 /// What Alertmanager answers if it has these alerts. `-` stands before a silenced one, `!` before an inhibited one, `?` before a new one.
@@ -15,7 +19,8 @@ fn answer(text: &str) -> Answer {
     let alerts: Vec<Value> = alerts.collect();
     let groups = json!([{"labels": {"a": "b"}, "receiver": {"name": "router"}, "alerts": alerts}]);
     let silences = json!([{"id": "short", "endsAt": "2026-01-05T04:00:00.000Z"}, {"id": "long", "endsAt": "2026-01-05T06:00:00.000Z"}]);
-    Answer { groups: serde_json::from_value(groups).unwrap(), silences: serde_json::from_value(silences).unwrap() }
+    let (groups, silences) = (serde_json::from_value(groups).unwrap(), serde_json::from_value(silences).unwrap());
+    Answer { groups, silences, configurations: Vec::new() }
 }
 
 /// A group that fires here, with these alerts.
@@ -79,5 +84,125 @@ fn a_group_is_suppressed_if_all_its_alerts_are() {
         let changed = suppressed(&firing(&["Pool", "Disk"], before), &answer(listed));
         let wanted = after.map(|suppression| (GroupId("odin".into()), suppression));
         assert_eq!(changed, Vec::from_iter(wanted), "{listed}, before {before:?}");
+    }
+}
+
+/// The start of every alert of [`answer`].
+const START: Timestamp = Timestamp(1_767_579_000_000);
+
+/// A sender whose alerts fire here, each with its origin.
+fn sender(name: &str, receiver: &str, alerts: &[(&str, &str)]) -> Sender {
+    let alert = |(name, origin): &(&str, &str)| ReportedAlert {
+        key: key(name),
+        starts_at: START,
+        origin: (*origin).to_owned(),
+        was_listed: false,
+        is_lost: false,
+        has_evidence: false,
+        nodes: None,
+    };
+    let (name, receivers) = (name.to_owned(), vec![receiver.to_owned()]);
+    Sender { name, receivers, alerts: alerts.iter().map(alert).collect(), ..Sender::default() }
+}
+
+/// The differences of each sender when they have lasted for some minutes.
+fn after(minutes: u64, senders: &[Sender], answer: &Answer) -> Vec<Differences> {
+    let (mut comparison, start) = (Comparison::default(), Instant::now());
+    comparison.compare_all(start, senders, answer);
+    comparison.compare_all(start + Duration::from_secs(60 * minutes), senders, answer)
+}
+
+/// The names of the alerts in the webhooks of each sender.
+fn unsent(senders: &[Sender], answer: &Answer) -> Vec<String> {
+    let names = |differences: Differences| {
+        let alerts = differences.unsent.iter().flat_map(|webhook| webhook["alerts"].as_array().unwrap());
+        alerts.map(|alert| alert["fingerprint"].as_str().unwrap()).collect::<Vec<_>>().join(" ")
+    };
+    after(7, senders, answer).into_iter().map(names).collect()
+}
+
+#[test]
+fn only_alerts_of_this_alertmanager_are_gone_whatever_the_sender_is_called() {
+    let mut other_site = sender("cabin", "router", &[("Pool", "am"), ("Roof", "am")]);
+    other_site.alerts[0].starts_at = Timestamp(1);
+    let senders = [
+        sender("alertmanager", "router", &[("Leak", "grafana")]),
+        sender("home", "router", &[("Pool", "am"), ("Disk", "am"), ("Door", "grafana")]),
+        other_site,
+    ];
+    let differences = after(1, &senders, &answer("Watchdog Pool"));
+    let found: Vec<_> = differences.into_iter().map(|found| (found.gone, found.listed)).collect();
+    assert_eq!(found, [(vec![], vec![]), (vec![key("Disk")], vec![key("Pool")]), (vec![], vec![])]);
+    assert_eq!(unsent(&senders, &answer("Watchdog Pool Scrub")), ["", "Pool Scrub", ""]);
+}
+
+#[test]
+fn after_a_restart_of_prometheus_an_alert_may_be_pending() {
+    let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
+    (senders[0].alerts[0].was_listed, senders[0].alerts[0].starts_at) = (true, Timestamp(1));
+    assert_eq!([14, 15].map(|minutes| after(minutes, &senders, &answer("Watchdog"))[0].gone.len()), [0, 1]);
+}
+
+#[test]
+fn a_lost_alert_is_gone_once_and_found_when_two_comparisons_agree() {
+    let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
+    (senders[0].alerts[0].was_listed, senders[0].alerts[0].is_lost) = (true, true);
+    assert_eq!(after(1, &senders, &answer("Watchdog"))[0].gone, []);
+    assert_eq!([0, 1].map(|minutes| after(minutes, &senders, &answer("-Pool"))[0].listed.len()), [0, 1]);
+}
+
+#[test]
+fn the_watchdog_is_read_from_the_api_only_if_it_is_needed() {
+    for (lacks_watchdog, has_evidence, count) in [(true, true, 1), (false, true, 0), (true, false, 0)] {
+        let mut senders = [Sender { lacks_watchdog, ..sender("alertmanager", "router", &[("Pool", "am")]) }];
+        senders[0].alerts[0].has_evidence = has_evidence;
+        assert_eq!(after(0, &senders, &answer("Watchdog Pool"))[0].watchdogs.len(), count);
+    }
+}
+
+#[test]
+fn what_alertmanager_keeps_back_on_purpose_was_not_lost() {
+    let mut senders = [sender("alertmanager", "router", &[])];
+    senders[0].ended.insert("Closed".to_owned());
+    assert_eq!(unsent(&senders, &answer("Watchdog InfoInhibitor Closed")), [""]);
+
+    let muted = json!([{"receiver": {"name": "router"}, "alerts": [
+        {"fingerprint": "Muted", "status": {"state": "active", "mutedBy": ["nights"]}},
+        {"fingerprint": "Disk", "status": {"state": "active", "mutedBy": []}},
+    ]}]);
+    let muted = Answer { groups: serde_json::from_value(muted).unwrap(), ..Answer::default() };
+    assert_eq!((muted.hides_muting(), unsent(&senders, &muted)), (false, vec!["Disk".to_owned()]));
+    for (configuration, wanted) in [
+        ("route:\n  routes:\n  - mute_time_intervals:\n    - nights\n", ""),
+        ("route:\n  routes:\n  - continue: false\n    active_time_intervals:\n    - days\n", ""),
+        ("route:\n  receiver: router\nmute_time_intervals:\n- name: unused\n", "Disk"),
+    ] {
+        let old = Answer { configurations: vec![configuration.to_owned()], ..answer("Disk") };
+        assert_eq!((old.hides_muting(), unsent(&senders, &old)), (true, vec![wanted.to_owned()]));
+    }
+}
+
+#[test]
+fn alerts_are_announced_although_no_webhook_was_ever_accepted() {
+    let answer = |receivers: [&str; 2]| {
+        let alert = |name, severity| json!({"fingerprint": name, "status": {"state": "active"}, "labels": {"severity": severity}});
+        let group =
+            |name| json!({"receiver": {"name": name}, "alerts": [alert("Pool", "critical"), alert("Swap", "warning")]});
+        Answer { groups: serde_json::from_value(json!(receivers.map(group))).unwrap(), ..Answer::default() }
+    };
+    let only_tested = [sender("alertmanager", "test", &[])];
+    assert_eq!(unsent(&only_tested, &answer(["mail", "monitoring/gjallarhorn/router"])), ["Pool Swap"]);
+    assert_eq!(unsent(&only_tested, &answer(["mail", "phone"])), ["Pool"]);
+    assert_eq!(unsent(&[sender("alertmanager", "router", &[])], &answer(["mail", "phone"])), [""]);
+}
+
+#[test]
+fn another_missing_voter_is_passed_on_at_once() {
+    let mut senders = [sender("alertmanager", "router", &[("Quorum", "am")])];
+    senders[0].alerts[0].nodes = Some("pi-2".to_owned());
+    for (nodes, state, count) in [("pi-2", "fault", 0), ("pi-3", "fault", 1), ("", "no_data", 0)] {
+        let mut answer = answer("Quorum");
+        answer.groups[0].alerts[0].annotations = json!({"nodes": nodes, "evidence": format!("{state} 9 9 Quorum")});
+        assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{nodes}");
     }
 }

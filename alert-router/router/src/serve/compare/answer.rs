@@ -1,0 +1,170 @@
+//! What Alertmanager's API says (`api/v2/openapi.yaml` of its source).
+
+use std::collections::BTreeMap;
+
+use gjallarhorn_engine::{Severity, Suppression, Timestamp};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+/// The longest evidence that is read, in bytes.
+const MAX_EVIDENCE: usize = 128 << 10;
+
+/// A group of alerts of Alertmanager, for one receiver.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub struct Group {
+    pub(super) labels: Value,
+    pub(super) receiver: Receiver,
+    pub(super) alerts: Vec<Alert>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct Receiver {
+    pub(super) name: String,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct Alert {
+    pub(super) fingerprint: String,
+    pub(super) status: Status,
+    pub(super) labels: BTreeMap<String, String>,
+    pub(super) annotations: Value,
+    starts_at: Value,
+    #[serde(rename = "generatorURL")]
+    generator_url: Value,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct Status {
+    pub(super) state: String,
+    /// The ids of silences.
+    silenced_by: Vec<String>,
+    /// The time intervals that mute it. Versions before 0.28 do not say.
+    muted_by: Option<Vec<String>>,
+}
+
+/// A silence of Alertmanager.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Silence {
+    id: String,
+    ends_at: jiff::Timestamp,
+}
+
+impl Alert {
+    pub(super) fn is_watchdog(&self) -> bool {
+        self.labels.get("alertname").is_some_and(|name| name == "Watchdog")
+    }
+
+    pub(super) fn is_critical(&self) -> bool {
+        Severity::of(&self.labels) == Severity::Critical
+    }
+
+    /// Whether Alertmanager sends it: it is not silenced, inhibited or muted.
+    fn is_active(&self) -> bool {
+        self.status.state == "active" && self.status.muted_by.as_ref().is_none_or(Vec::is_empty)
+    }
+
+    /// Whether a person should hear of it. The Watchdog alert must arrive as a webhook, or nobody would notice that webhooks do not.
+    pub(super) fn is_sent(&self) -> bool {
+        self.is_active()
+            && !self.is_watchdog()
+            && self.labels.get("alertname").is_none_or(|name| name != "InfoInhibitor")
+    }
+
+    /// Whether its annotations were made with data.
+    pub(super) fn sees_fault(&self) -> bool {
+        self.annotations["evidence"].as_str().is_none_or(|evidence| evidence.trim_start().starts_with("fault "))
+    }
+
+    pub(super) fn start(&self) -> Option<Timestamp> {
+        let start: jiff::Timestamp = self.starts_at.as_str()?.parse().ok()?;
+        Some(Timestamp(start.as_millisecond()))
+    }
+
+    /// The alert as the engine knows it, with no annotation but its evidence.
+    pub(super) fn firing(&self) -> gjallarhorn_engine::Alert {
+        let evidence = self.annotations["evidence"].as_str().filter(|text| text.len() <= MAX_EVIDENCE);
+        gjallarhorn_engine::Alert {
+            labels: self.labels.clone(),
+            annotations: evidence.map(|text| ("evidence".to_owned(), text.to_owned())).into_iter().collect(),
+            starts_at: self.start().unwrap_or_default(),
+            fingerprint: self.fingerprint.clone(),
+            ..Default::default()
+        }
+    }
+
+    /// Why Alertmanager does not send it. Of several silences the last one counts.
+    pub(super) fn suppression(&self, silences: &[Silence]) -> Option<Suppression> {
+        let is_own = |silence: &&Silence| self.status.silenced_by.contains(&silence.id);
+        let end = silences.iter().filter(is_own).map(|silence| Timestamp(silence.ends_at.as_millisecond())).max();
+        (!self.is_active()).then(|| end.map_or(Suppression::Inhibited, Suppression::Silenced))
+    }
+}
+
+/// What Alertmanager says.
+#[derive(Debug, Default)]
+pub struct Answer {
+    /// Its groups.
+    pub groups: Vec<Group>,
+    /// Its silences. They are only needed, and there, if an alert is silenced.
+    pub silences: Vec<Silence>,
+    /// Its configurations, as YAML. They are only needed, and there, if it [`Answer::hides_muting`].
+    pub configurations: Vec<String>,
+}
+
+impl Answer {
+    /// Whether Alertmanager has an alert with exactly these labels.
+    pub(crate) fn has(&self, labels: &BTreeMap<String, String>) -> bool {
+        self.alerts().any(|alert| alert.labels == *labels)
+    }
+
+    pub(super) fn alerts(&self) -> impl Iterator<Item = &Alert> {
+        self.groups.iter().flat_map(|group| &group.alerts)
+    }
+
+    /// Whether it does not say which alerts a time interval mutes.
+    #[must_use]
+    pub fn hides_muting(&self) -> bool {
+        self.alerts().any(|alert| alert.status.muted_by.is_none())
+    }
+
+    /// Whether an alert that looks active may be muted. A route is indented, and the list of all intervals is not.
+    pub(super) fn may_mute_unseen(&self) -> bool {
+        let is_of_route = |line: &str| {
+            let key = line.trim_start_matches([' ', '-']);
+            key.len() < line.len()
+                && ["mute_time_intervals:", "active_time_intervals:"].iter().any(|name| key.starts_with(name))
+        };
+        self.configurations.iter().flat_map(|text| text.lines()).any(is_of_route)
+    }
+
+    /// Whether any alert is silenced.
+    #[must_use]
+    pub fn has_silenced(&self) -> bool {
+        self.alerts().any(|alert| !alert.status.silenced_by.is_empty())
+    }
+}
+
+impl Group {
+    /// The group with only some of its alerts.
+    pub(super) fn only(&self, is_wanted: impl FnMut(&Alert) -> bool) -> Group {
+        let mut group = self.clone();
+        group.alerts.retain(is_wanted);
+        group
+    }
+
+    /// The webhook that Alertmanager sends about this group.
+    pub(super) fn webhook(&self) -> Value {
+        let alert = |alert: &Alert| {
+            json!({"status": "firing", "fingerprint": alert.fingerprint, "labels": alert.labels, "annotations": alert.annotations,
+                   "startsAt": alert.starts_at, "generatorURL": alert.generator_url})
+        };
+        let alerts: Vec<Value> = self.alerts.iter().filter(|alert| alert.is_sent()).map(alert).collect();
+        json!({"version": "4", "groupKey": format!("api:{}", self.labels), "status": "firing", "receiver": self.receiver.name,
+               "groupLabels": self.labels, "alerts": alerts})
+    }
+}

@@ -1,0 +1,237 @@
+//! The differences between the router and Alertmanager.
+//!
+//! - An alert of this Alertmanager that fires here, and that it no longer has, is gone. This is certain only while it gets alerts at
+//!   all, which its alert Watchdog shows.
+//! - An alert that it has had for minutes, and that this router does not know, is processed like a webhook.
+//! - If it has silenced or inhibited all alerts of a group, its message says so.
+//!
+//! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only if the API has listed it, or another
+//! alert of the same sender with the same `externalURL`.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::time::Duration;
+
+use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppression, Timestamp};
+use serde_json::Value;
+use tokio::time::Instant;
+
+use super::answer::{Alert, Answer, Group};
+
+/// An alert must be missing, or be back, for this long. Two comparisons then agree, and no webhook about it is on its way any more.
+const GONE_AFTER: Duration = Duration::from_secs(55);
+/// The same if Prometheus was restarted since the alert began. It may be pending again.
+const GONE_AFTER_RESTART: Duration = Duration::from_secs(15 * 60);
+/// An alert must be unknown for this long. Alertmanager waits for up to five minutes (`group_interval`) before it sends one.
+const UNSENT_AFTER: Duration = Duration::from_secs(6 * 60);
+/// A part of the name that `setup` and the chart give the receiver.
+const USUAL_RECEIVER: &str = "gjallarhorn";
+/// The receiver of `send-test`.
+const TEST_RECEIVER: &str = "test";
+
+/// What the engine knows of one sender.
+#[derive(Debug, Default)]
+pub(super) struct Sender {
+    pub(super) name: String,
+    pub(super) groups: Vec<ReportedGroup>,
+    pub(super) alerts: Vec<ReportedAlert>,
+    /// Its receivers that have sent to this router.
+    pub(super) receivers: Vec<String>,
+    /// The fingerprints of alerts that Alertmanager has, and that have ended here.
+    pub(super) ended: BTreeSet<String>,
+    /// Its Watchdog alert does not arrive as a webhook every few minutes.
+    pub(super) lacks_watchdog: bool,
+}
+
+/// Differences, and since when they exist.
+#[derive(Debug, Default)]
+pub struct Comparison {
+    senders: HashMap<String, Lasting>,
+}
+
+#[derive(Debug, Default)]
+struct Lasting {
+    gone: HashMap<AlertKey, Instant>,
+    gone_after_restart: HashMap<AlertKey, Instant>,
+    back: HashMap<AlertKey, Instant>,
+    unsent: HashMap<String, Instant>,
+    /// The API has listed an alert of this sender.
+    is_alertmanager: bool,
+}
+
+/// What has to be done.
+#[derive(Debug, Default)]
+pub struct Differences {
+    /// Alerts that Alertmanager no longer has.
+    pub gone: Vec<AlertKey>,
+    /// Groups that are sent no longer, or again.
+    pub suppressed: Vec<(GroupId, Option<Suppression>)>,
+    /// The bodies of webhooks that Alertmanager should have sent.
+    pub unsent: Vec<Value>,
+    /// Alerts that are listed for the first time, or again after they were gone.
+    pub listed: Vec<AlertKey>,
+    /// Watchdog alerts whose evidence does not arrive as a webhook.
+    pub watchdogs: Vec<gjallarhorn_engine::Alert>,
+}
+
+/// The alerts of an answer by fingerprint.
+type Listed<'a> = BTreeMap<&'a str, &'a Alert>;
+
+impl Comparison {
+    /// Compares the groups that fire here with the answers of all Alertmanagers, if all are known to come from them. `receivers` are those
+    /// that send to this router.
+    pub fn compare(
+        &mut self,
+        now: Instant,
+        firing: &[ReportedGroup],
+        receivers: &[String],
+        answer: &Answer,
+    ) -> Differences {
+        let listed = |key: &AlertKey| ReportedAlert {
+            key: key.clone(),
+            starts_at: Timestamp(i64::MAX),
+            origin: String::new(),
+            was_listed: true,
+            is_lost: false,
+            has_evidence: false,
+            nodes: None,
+        };
+        let alerts = firing.iter().flat_map(|group| &group.alerts).map(listed).collect();
+        let sender = Sender { groups: firing.to_vec(), alerts, receivers: receivers.to_vec(), ..Sender::default() };
+        self.compare_all(now, &[sender], answer).pop().unwrap_or_default()
+    }
+
+    /// The differences for each sender. Alerts that no sender can claim go to the first.
+    pub(super) fn compare_all(&mut self, now: Instant, senders: &[Sender], answer: &Answer) -> Vec<Differences> {
+        let listed: Listed<'_> = answer.alerts().map(|alert| (alert.fingerprint.as_str(), alert)).collect();
+        let mut all: Vec<Differences> = senders
+            .iter()
+            .map(|sender| self.senders.entry(sender.name.clone()).or_default().compare(now, sender, &listed, answer))
+            .collect();
+        let known = senders
+            .iter()
+            .flat_map(|sender| sender.alerts.iter().map(|alert| &alert.key.fingerprint).chain(&sender.ended));
+        let known: BTreeSet<&String> = known.collect();
+        let owners = self.owners(senders, answer);
+        for ((index, sender), differences) in senders.iter().enumerate().zip(&mut all) {
+            let own: Vec<&Group> = owners.iter().filter(|(owner, _)| *owner == index).map(|(_, group)| group).collect();
+            let is_unsent = |alert: &&Alert| alert.is_sent() && !known.contains(&alert.fingerprint);
+            let unsent = own.iter().flat_map(|group| &group.alerts).filter(is_unsent);
+            let since = &mut self.senders.entry(sender.name.clone()).or_default().unsent;
+            let unsent = lasting(since, unsent.map(|alert| alert.fingerprint.clone()), now, UNSENT_AFTER);
+            let wanted: BTreeSet<String> = unsent.into_iter().chain(with_other_nodes(sender, &listed)).collect();
+            let is_wanted = |group: &&&Group| group.alerts.iter().any(|alert| wanted.contains(&alert.fingerprint));
+            differences.unsent = own.iter().filter(is_wanted).map(|group| group.webhook()).collect();
+        }
+        all
+    }
+
+    /// The groups that Alertmanager should send to this router, each with the index of its sender.
+    fn owners(&self, senders: &[Sender], answer: &Answer) -> Vec<(usize, Group)> {
+        let is_alertmanager =
+            |sender: &Sender| self.senders.get(&sender.name).is_some_and(|known| known.is_alertmanager);
+        let owner = |group: &Group| {
+            let claiming =
+                senders.iter().enumerate().filter(|(_, sender)| sender.receivers.contains(&group.receiver.name));
+            claiming.min_by_key(|(_, sender)| !is_alertmanager(sender)).map(|(index, _)| (index, group.clone()))
+        };
+        let owned: Vec<(usize, Group)> = answer.groups.iter().filter_map(owner).collect();
+        if !owned.is_empty() {
+            return if answer.may_mute_unseen() { Vec::new() } else { owned };
+        }
+        // No webhook of a receiver that has alerts was ever accepted, for example because its token is wrong.
+        let usual = answer.groups.iter().filter(|group| group.receiver.name.to_lowercase().contains(USUAL_RECEIVER));
+        let usual: Vec<(usize, Group)> = usual.map(|group| (0, group.clone())).collect();
+        let mut receivers = senders.iter().flat_map(|sender| &sender.receivers);
+        if !usual.is_empty() || receivers.any(|name| !name.is_empty() && name != TEST_RECEIVER) {
+            return usual;
+        }
+        let mut seen = BTreeSet::new();
+        answer
+            .groups
+            .iter()
+            .map(|group| (0, group.only(|alert| alert.is_critical() && seen.insert(alert.fingerprint.clone()))))
+            .collect()
+    }
+}
+
+impl Lasting {
+    /// Everything but the alerts that were never sent.
+    fn compare(&mut self, now: Instant, sender: &Sender, listed: &Listed<'_>, answer: &Answer) -> Differences {
+        let found = |alert: &ReportedAlert| listed.get(alert.key.fingerprint.as_str());
+        // Another Alertmanager may have an alert with the same labels, but not with the same start.
+        let is_listed = |alert: &ReportedAlert| {
+            alert.was_listed || found(alert).is_some_and(|found| found.start() == Some(alert.starts_at))
+        };
+        let origins: BTreeSet<&str> =
+            sender.alerts.iter().filter(|alert| is_listed(alert)).map(|alert| alert.origin.as_str()).collect();
+        self.is_alertmanager |= !origins.is_empty();
+        let own: Vec<&ReportedAlert> =
+            sender.alerts.iter().filter(|alert| origins.contains(alert.origin.as_str())).collect();
+        let keys = |is_wanted: &dyn Fn(&ReportedAlert) -> bool| -> Vec<AlertKey> {
+            own.iter().filter(|alert| is_wanted(alert)).map(|alert| alert.key.clone()).collect()
+        };
+
+        let watchdogs: Vec<&Alert> = listed.values().copied().filter(|alert| alert.is_watchdog()).collect();
+        let is_missing = |alert: &ReportedAlert| !watchdogs.is_empty() && !alert.is_lost && found(alert).is_none();
+        let started = watchdogs.iter().filter_map(|watchdog| watchdog.start()).max();
+        let may_be_pending = |alert: &ReportedAlert| !alert.has_evidence && started > Some(alert.starts_at);
+        let mut gone =
+            lasting(&mut self.gone, keys(&|alert| is_missing(alert) && !may_be_pending(alert)), now, GONE_AFTER);
+        let after_restart = keys(&|alert| is_missing(alert) && may_be_pending(alert));
+        gone.extend(lasting(&mut self.gone_after_restart, after_restart, now, GONE_AFTER_RESTART));
+
+        let mut new = keys(&|alert| !alert.was_listed && !alert.is_lost && found(alert).is_some());
+        new.extend(lasting(&mut self.back, keys(&|alert| alert.is_lost && found(alert).is_some()), now, GONE_AFTER));
+        let needs_evidence = sender.lacks_watchdog && own.iter().any(|alert| alert.has_evidence);
+        let watchdogs = watchdogs.iter().filter(|_| needs_evidence).map(|watchdog| watchdog.firing()).collect();
+
+        let own_keys: BTreeSet<&AlertKey> = own.iter().map(|alert| &alert.key).collect();
+        let groups = sender.groups.iter().filter(|group| group.alerts.iter().any(|key| own_keys.contains(key)));
+        let suppressed = suppressed(&groups.cloned().collect::<Vec<_>>(), answer);
+        Differences { gone, suppressed, unsent: Vec::new(), listed: new, watchdogs }
+    }
+}
+
+/// The fingerprints of alerts whose annotation `nodes` has changed. Alertmanager does not send that, and it may end a hold.
+fn with_other_nodes(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
+    let has_changed = |alert: &&ReportedAlert| {
+        let found = listed.get(alert.key.fingerprint.as_str()).filter(|found| found.is_sent() && found.sees_fault());
+        alert.nodes.is_some()
+            && found.is_some_and(|found| found.annotations["nodes"].as_str() != alert.nodes.as_deref())
+    };
+    sender.alerts.iter().filter(has_changed).map(|alert| alert.key.fingerprint.clone()).collect()
+}
+
+/// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not have is left as it is.
+pub(super) fn suppressed(firing: &[ReportedGroup], answer: &Answer) -> Vec<(GroupId, Option<Suppression>)> {
+    let mut listed: BTreeMap<&str, Option<Suppression>> = BTreeMap::new();
+    // After a restart Alertmanager does not know at once which alerts are silenced.
+    for alert in answer.alerts().filter(|alert| alert.status.state != "unprocessed") {
+        let suppression = alert.suppression(&answer.silences);
+        // One Alertmanager that sends it is enough.
+        let known = listed.entry(&alert.fingerprint).or_insert(suppression);
+        *known = known.and(suppression);
+    }
+    let changed = firing.iter().filter_map(|group| {
+        let alerts = group.alerts.iter().map(|key| listed.get(key.fingerprint.as_str()).copied());
+        let alerts: Vec<Option<Suppression>> = alerts.collect::<Option<_>>()?;
+        let first_end = alerts.into_iter().min_by_key(|suppression| match suppression {
+            None => (0, Timestamp::default()),
+            Some(Suppression::Silenced(until)) => (1, *until),
+            Some(Suppression::Inhibited) => (2, Timestamp::default()),
+        })?;
+        (first_end != group.suppression).then(|| (group.id.clone(), first_end))
+    });
+    changed.collect()
+}
+
+/// Updates since when there are differences, and returns those that have lasted for `least`.
+fn lasting<K: Clone + Eq + std::hash::Hash>(
+    since: &mut HashMap<K, Instant>,
+    present: impl IntoIterator<Item = K>,
+    now: Instant,
+    least: Duration,
+) -> Vec<K> {
+    *since = present.into_iter().map(|key| (key.clone(), since.get(&key).copied().unwrap_or(now))).collect();
+    since.iter().filter(|(_, start)| now.duration_since(**start) >= least).map(|(key, _)| key.clone()).collect()
+}
