@@ -1,6 +1,8 @@
 title: "Gjallarhorn: the whole house"
 uid: gjallarhorn-house
 about: What is wrong first, then the state of everything else. It always shows everything, and can be read on a phone.
+role: ".*"
+others: up{job!~".*gjallarhorn-exporter.*"}
 span: 24h
 
 rows:
@@ -8,50 +10,75 @@ rows:
     panels:
       - kind: stat
         title: The house
-        about: The most severe alert that fires. The alert Watchdog fires all the time; without it, alerts do not work.
-        size: [24, 3]
-        words: {0: "Alerts do not work red", 1: "All is well green", 2: "Look at it today orange", 3: "Act now red"}
+        about: >-
+          The most severe alert that fires. The alert Watchdog fires all the time; without it, alerts do not work. "All is well" also needs
+          data from every target of Prometheus.
+        words:
+          0: All is well green
+          1: A fault, no alert yet yellow
+          2: Some data is missing grey
+          3: Look at it today orange
+          4: Alerts do not work red
+          5: Act now red
         ask:
           - expr: >-
-              max(
-                3 * ALERTS{alertstate="firing",severity="critical"}
-                or 2 * ALERTS{alertstate="firing",severity="warning"}
-                or ALERTS{alertstate="firing",alertname="Watchdog"}
-                or vector(0)
-              )
+              5 * group(@firing(critical))
+              or 4 * group(absent(ALERTS{alertstate="firing",alertname="Watchdog"}))
+              or 3 * group(@firing(warning))
+              or 2 * group(@gaps(.*) or up == 0 or gjallarhorn:alert:state{alert_state="no_data"})
+              or group(@pending)
+              or 0 * group(@active(.*))
+            gaps: up == 0
       - kind: table
         title: Alerts
-        about: What fires, the most severe first. The router's page /runbooks says what to do.
-        size: [24, 8]
+        about: >-
+          The most severe first, silenced ones too. "no data" is an alert whose fault can be neither seen nor ruled out now. "pending" has
+          not lasted long enough.
+        size: [24, 7]
         ask:
+          # A lost quorum explains the alerts about its voters.
           - expr: >-
-              sort_desc(max by (alertname, where) (label_join(
-                3 * ALERTS{alertstate="firing",severity="critical"}
-                or 2 * ALERTS{alertstate="firing",severity="warning"}
-                or ALERTS{alertstate="firing",severity="info",alertname!="Watchdog"},
-                "where", " ", "cluster", "instance", "ups", "pool", "device", "namespace", "name", "app", "pod", "persistentvolumeclaim", "cronjob",
-                "target", "item", "role", "source", "check"
-              )))
+              @alerts unless on (alertname, cluster) (
+                ALERTS{alertname=~"QuorumNoTolerance|Ha[A-Z].*|Voter.*"}
+                and on (cluster) ALERTS{alertname="QuorumLost",alertstate="firing"}
+              )
         columns:
-          - {of: A, as: Severity, words: {1: "info blue", 2: "warning orange", 3: "critical red"}}
-          - {of: where, as: Where}
-          - {of: alertname, as: What is wrong, runbooks: true}
+          - of: A
+            as: State
+            words: {0: none green, 2: pending yellow, 3: info blue, 4: no data grey, 5: warning orange, 6: no data grey, 7: critical red}
+          - {of: alert, as: Alert, fits: 19}
+          - {of: where, as: Where, fits: 10}
+          - {of: was, as: Last seen as}
+          - {of: alertname, as: What is wrong, fits: 105, runbooks: true}
       - kind: stat
-        title: Problems
-        about: How many of each. What is not monitored is not shown.
-        size: [24, 5]
+        title: Storage
+        about: How many of each. A disk fails if ZFS has lost it, if SMART says so, or if ext4 found errors on it within a day.
+        size: [12, 3]
         steps: [green, red 1]
         ask:
-          - {expr: 'count(up{job=~".*gjallarhorn-exporter.*"} == 0) or 0 * count(up{job=~".*gjallarhorn-exporter.*"})', legend: Hosts down}
-          - {expr: 'count(zfs_pool_state{state!="online"} == 1) or 0 * count(zfs_pool_state)', legend: Pools not online}
+          - {expr: "sum(@pool_state(@host) > bool 0)", legend: Pools not online, gaps: "@pool_gaps(@host; zfs_pool_state)"}
           - expr: >-
-              count(smartctl_device_smart_status == 0 or time() - house_filesystem_last_error_timestamp_seconds < 86400)
-              or 0 * count(smartctl_device_smart_status or house_filesystem_errors)
+              sum(max by (instance) (
+                label_replace(sum by (instance) (zfs_pool_damaged_leaves), "from", "zfs", "", "")
+                or label_replace(sum by (instance) (smartctl_device_smart_status == bool 0), "from", "smart", "", "")
+                or sum by (instance) (
+                  time() - house_filesystem_last_error_timestamp_seconds < bool 86400 or 0 * house_filesystem_errors
+                )
+              ))
             legend: Disks failing
-          - expr: >-
-              count(backup_deadline_timestamp_seconds < time() unless on (instance, target, item) backup_paused == 1)
-              or 0 * count(backup_deadline_timestamp_seconds)
+            gaps: "@pool_gaps(@host; zfs_pool_damaged_leaves) or @gaps(house; ext4) or @silent(smartctl_device_smart_status)"
+          - expr: count(@overdue(@host)) or 0 * count(backup_deadline_timestamp_seconds)
             legend: Backups overdue
+            gaps: "@backup_gaps(@host)"
+      - kind: stat
+        title: Services
+        about: How many of each. What is not monitored has no data.
+        size: [12, 3]
+        steps: [green, red 1]
+        ask:
+          - expr: count(group by (instance) (@down(.*))) or 0 * group(@active(.*))
+            legend: Exporters down
+            gaps: "@down(.*)"
           - expr: >-
               count(
                 kube_deployment_status_replicas_available == 0 and kube_deployment_spec_replicas > 0
@@ -59,23 +86,28 @@ rows:
               )
               or 0 * count(kube_deployment_spec_replicas)
             legend: Apps down
-          - {expr: 'count(house_probe_success{layer="web"} == 0) or 0 * count(house_probe_success{layer="web"})', legend: Websites down}
+            gaps: &kubernetes '@silent(kube_node_status_condition{condition="Ready",status="true"})'
+          - {expr: 'sum(house_probe_success{layer="web"} == bool 0)', legend: Websites down, gaps: "@gaps(house; websites)"}
 
   - row: Hosts
     panels:
       - kind: table
         title: Hosts
-        about: Free space on the disk of the system, free memory, and the hottest sensor.
-        size: [24, 8]
+        about: >-
+          Whether its exporters respond, free space on the disk of the system, free memory, and the hottest sensor. All but the first need
+          node_exporter.
+        size: [24, 7]
+        by: [instance]
         ask:
-          - {expr: 'max by (instance) (up{job=~".*gjallarhorn-exporter.*|.*node.*"})'}
-          - {expr: 'min by (instance) (node_filesystem_avail_bytes{mountpoint="/"} / node_filesystem_size_bytes)'}
-          - {expr: "min by (instance) (node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes)"}
-          - {expr: "max by (instance) (node_hwmon_temp_celsius or rpi_temperature_celsius)"}
-          - {expr: "time() - max by (instance) (node_boot_time_seconds)"}
+          - expr: >-
+              min by (instance) (@responds) + max by (instance) (@responds)
+          - {expr: 'min by (instance) (@scraped(node_filesystem_avail_bytes{mountpoint="/"}) / node_filesystem_size_bytes)'}
+          - {expr: "min by (instance) (@scraped(node_memory_MemAvailable_bytes) / node_memory_MemTotal_bytes)"}
+          - {expr: "max by (instance) (@scraped(node_hwmon_temp_celsius) or @scraped(rpi_temperature_celsius))"}
+          - {expr: "time() - max by (instance) (@scraped(node_boot_time_seconds))"}
         columns:
+          - {of: A, as: Responds, words: {0: "NO red", 1: "partly orange", 2: "yes green"}}
           - {of: instance, as: Host}
-          - {of: A, as: Responds, words: {0: "NO red", 1: "yes green"}}
           - {of: B, as: Disk free, unit: percentunit, steps: [red, orange 0.1, green 0.2]}
           - {of: C, as: Memory free, unit: percentunit, steps: [red, green 0.05]}
           - {of: D, as: Hottest, unit: celsius, steps: [green, orange 80, red 90]}
@@ -87,52 +119,62 @@ rows:
         title: Pools
         about: The state of each pool, how many more disks it can lose, and how full it is.
         size: [12, 7]
+        role: zfs
+        by: [instance, pool]
+        known: zfs_pool_expected
         ask:
-          - expr: >-
-              max by (instance, pool) (
-                1 * (zfs_pool_state{state="online"} == 1)
-                or 2 * (zfs_pool_state{state="degraded"} == 1)
-                or 3 * (zfs_pool_state{state!~"online|degraded"} == 1)
-              )
+          - {expr: "@pool_state(@host)"}
           - {expr: "min by (instance, pool) (zfs_pool_redundancy_remaining)"}
           - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes)"}
         columns:
+          - of: A
+            as: State
+            words: {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: unavailable red}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: A, as: State, words: {1: ONLINE green, 2: DEGRADED orange, 3: unavailable red}}
           - {of: B, as: Can lose, steps: [red, green 1]}
           - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
       - kind: table
         title: Backups
-        about: When the next good backup must be there, and how old the data of the last one is. What is overdue is first.
+        about: When the next good backup must be there, and how old the last one is.
         size: [12, 7]
+        role: backup
+        by: [instance, target, item]
+        known: backup_last_success_timestamp_seconds
         ask:
-          - {expr: "sort(min by (target, item) (backup_deadline_timestamp_seconds - time()))"}
-          - {expr: "min by (target, item) (time() - (backup_last_success_timestamp_seconds > 0))"}
+          - {expr: "@backup_state(@host)"}
+          - {expr: "min by (instance, target, item) (backup_deadline_timestamp_seconds - time())"}
+          - {expr: "min by (instance, target, item) (time() - (backup_last_success_timestamp_seconds > 0))"}
         columns:
-          - {of: target, as: Backup}
-          - {of: item, as: Of}
-          - {of: A, as: Due in, unit: s, steps: [red, green 0]}
-          - {of: B, as: Last one, unit: s}
+          - of: A
+            as: State
+            words: {0: ok green, 1: by hand blue, 2: paused blue, 4: none yet orange, 5: incomplete orange, 6: FAILED red, 7: OVERDUE red}
+          - {of: target, as: Backup, fits: 12}
+          - {of: item, as: Of, fits: 12}
+          - {of: B, as: Due in, unit: s}
+          - {of: C, as: Age, unit: s}
 
   - row: Cluster and GitOps
     panels:
       - kind: stat
         title: Failures survived
         about: Nodes that may fail at the same time. At 0 the next one stops the cluster.
-        size: [6, 4]
+        size: [6, 3]
         steps: [red, green 1]
+        role: quorum
+        by: [cluster]
+        known: quorum_voters
         ask: [{expr: "max by (cluster) (quorum_failures_tolerable)", legend: "{{cluster}}"}]
       - kind: stat
         title: Nodes that are not ready
         about: As Kubernetes sees them.
-        size: [6, 4]
+        size: [6, 3]
         steps: [green, red 1]
-        ask: [{expr: 'sum(1 - kube_node_status_condition{condition="Ready",status="true"})'}]
+        ask: [{expr: 'sum(1 - kube_node_status_condition{condition="Ready",status="true"})', gaps: *kubernetes}]
       - kind: stat
         title: Not applied from Git
         about: Objects that Flux or Argo CD cannot apply.
-        size: [6, 4]
+        size: [6, 3]
         steps: [green, orange 1]
         ask:
           - expr: >-
@@ -142,34 +184,45 @@ rows:
                 or argocd_app_info{autosync_enabled="true",sync_status!="Synced"}
               )
               or 0 * count(flux_resource_info or gotk_resource_info or argocd_app_info)
+            gaps: "@silent(flux_resource_info) or @silent(gotk_resource_info) or @silent(argocd_app_info)"
       - kind: stat
         title: Next certificate expires in
         about: Of those in the cluster, and those that websites show.
-        size: [6, 4]
-        unit: d
+        size: [6, 3]
+        unit: "suffix: days"
         steps: [red, orange 7, green 14]
         ask:
           - expr: >-
               floor((min(certmanager_certificate_expiration_timestamp_seconds > 0 or house_certificate_expiry_timestamp_seconds) - time()) / 86400)
+            gaps: "@silent(certmanager_certificate_expiration_timestamp_seconds) or @gaps(house; websites)"
 
   - row: Internet and power
     panels:
       - kind: stat
         title: Internet
         about: The router, the internet, and names. A layer works if one of its targets answers.
-        size: [12, 4]
+        size: [12, 3]
         words: {0: "down red", 1: "works green"}
+        role: house
+        by: [layer]
+        known: 'house_probe_success{layer!="web"}'
         ask: [{expr: 'max by (layer) (house_probe_success{layer!="web"})', legend: "{{layer}}"}]
       - kind: stat
         title: Power
         about: Where each UPS gets its power from.
-        size: [6, 4]
-        words: {0: "mains green", 1: "battery red", 2: "unknown orange"}
-        ask: [{expr: 'max by (ups) (house_ups_status{status="OB"} or 2 * (house_ups_up == 0))', legend: "{{ups}}"}]
+        size: [6, 3]
+        words: {0: "mains green", 1: "battery red"}
+        role: house
+        by: [ups]
+        known: house_ups_up
+        ask: [{expr: 'max by (ups) (house_ups_status{status="OB"})', legend: "{{ups}}"}]
       - kind: stat
         title: Battery lasts for
         about: As the UPS estimates it for the current load.
-        size: [6, 4]
+        size: [6, 3]
         unit: s
         steps: [red, orange 300, green 600]
+        role: house
+        by: [ups]
+        known: house_ups_up
         ask: [{expr: "min by (ups) (house_ups_battery_runtime_seconds)", legend: "{{ups}}"}]

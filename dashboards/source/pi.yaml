@@ -1,6 +1,7 @@
 title: "Gjallarhorn: a fleet of Pis"
 uid: gjallarhorn-pi
 about: Heat, throttling, the clock that is really there, the supply and the fans of all Raspberry Pis.
+role: pi
 variables:
   - {label: instance, of: rpi_temperature_celsius}
 
@@ -8,68 +9,70 @@ rows:
   - row: Now
     panels:
       - kind: stat
-        title: Boards
-        about: Boards that tell what they are.
-        ask: [{expr: "count(rpi_board_info{@})"}]
-      - kind: stat
-        title: Slowed down now
-        about: Boards that the firmware holds below the clock Linux believes in.
+        title: All boards
+        about: >-
+          The firmware slows a board down from 80 °C, or while its supply is below 4.63 V. Supply drops are those of the last
+          24 hours; a Zero cannot notice them.
         steps: [green, orange 1]
         ask:
+          - expr: sum(max by (instance) (rpi_throttle_active{@,condition=~"throttled|frequency_capped"}))
+            legend: Slowed down
+            gaps: "@gaps(pi) or rpi_board_info{@} unless on (instance) rpi_throttle_active"
           - expr: >-
-              count(max by (instance) (rpi_throttle_active{@,condition=~"throttled|frequency_capped"}) == 1)
-              or 0 * count(rpi_throttle_active{@})
-      - kind: stat
-        title: Drops of the supply, 24 h
-        about: Counted once a second, so a drop between two scrapes is not lost.
-        steps: [green, orange 1, red 10]
-        ask: [{expr: 'sum(floor(increase(rpi_throttle_events_total{@,condition="under_voltage"}[24h])))'}]
-      - kind: stat
-        title: Hottest
-        about: Slows down from 80 °C, as far as it can from 85 °C.
-        unit: celsius
-        steps: [green, orange 75, red 80]
-        ask: [{expr: 'max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})'}]
-      - kind: stat
-        title: Lowest supply
-        about: Of the boards that measure it (Pi 5). The detector trips at 4.63 V.
-        unit: volt
-        steps: [red, orange 4.7, green 4.8]
-        ask: [{expr: "min(rpi_supply_volts{@})"}]
-      - kind: stat
-        title: Cannot notice a weak supply
-        about: Boards without a detector (the Zero range). Silence about their supply means nothing.
-        steps: [green, orange 1]
-        ask: [{expr: "count(rpi_undervoltage_detector_present{@} == 0) or 0 * count(rpi_undervoltage_detector_present{@})"}]
+              sum(
+                floor(increase(rpi_throttle_events_total{@,condition="under_voltage"}[24h])) > 0
+                or rpi_throttle_active{@,condition="under_voltage"}
+              )
+            legend: Supply drops
+            steps: [green, orange 1, red 10]
+            gaps: >-
+              @gaps(pi)
+              or rpi_undervoltage_detector_present{@} == 1 unless on (instance) rpi_throttle_active{condition="under_voltage"}
+          - expr: max(rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})
+            legend: Hottest
+            unit: celsius
+            steps: [green, orange 75, red 80]
       - kind: table
         title: The boards
-        about: What each is and how it does.
-        size: [24, 8]
+        about: The worst that the firmware says of each now. Only a Pi 5 measures its supply, and a Zero cannot notice a weak one.
+        size: [24, 7]
+        by: [instance]
+        known: "rpi_board_info{@}"
         ask:
-          - {expr: "max by (instance, model, memory, kernel) (rpi_board_info{@})"}
+          - expr: >-
+              max by (instance) (
+                4 * rpi_throttle_active{@,condition="under_voltage"}
+                or 3 * rpi_throttle_active{@,condition=~"throttled|frequency_capped"}
+                or 2 * rpi_throttle_active{@,condition="soft_temperature_limit"}
+                or 1 - rpi_undervoltage_detector_present{@} > 0
+              )
+              unless on (instance) (rpi_board_info{@} unless on (instance) rpi_throttle_active{condition="throttled"})
+              or on (instance) 4 * max by (instance) (rpi_throttle_active{@,condition="under_voltage"} == 1)
           - {expr: 'max by (instance) (rpi_temperature_celsius{@,sensor=~"soc|soc_kernel"})'}
-          - {expr: 'max by (instance) (rpi_clock_measured_hertz{@,clock="arm"})'}
-          - {expr: 'max by (instance) (rpi_throttle_active{@,condition=~"throttled|frequency_capped"})'}
-          - {expr: 'max by (instance) (rpi_throttle_occurred_since_boot{@,condition="under_voltage"})'}
           - {expr: "max by (instance) (rpi_supply_volts{@})"}
+          - {expr: 'max by (instance) (rpi_throttle_occurred_since_boot{@,condition="under_voltage"})'}
+          - {expr: 'max by (instance) (rpi_clock_measured_hertz{@,clock="arm"})'}
+          - {expr: "max by (instance, model, memory, kernel) (rpi_board_info{@})"}
         columns:
+          - of: A
+            as: State
+            words: {0: ok green, 1: no detector blue, 2: soft limit orange, 3: slowed down orange, 4: weak supply red}
           - {of: instance, as: Host}
-          - {of: model, as: Model}
-          - {of: memory, as: Memory}
-          - {of: kernel, as: Kernel}
           - {of: B, as: Chip, unit: celsius, steps: [green, orange 75, red 80]}
-          - {of: C, as: CPU clock, unit: hertz}
-          - {of: D, as: Slowed down, words: {0: no green, 1: yes orange}}
-          - {of: E, as: Weak supply since boot, words: {0: no green, 1: yes orange}}
-          - {of: F, as: Supply, unit: volt, steps: [red, orange 4.7, green 4.8]}
+          - {of: C, as: Supply, unit: volt, steps: [red, orange 4.7, green 4.8]}
+          - {of: D, as: Weak since boot, words: {0: no green, 1: yes orange}}
+          - {of: E, as: CPU clock, unit: hertz}
+          - {of: model, as: Model, fits: 31}
+          - {of: memory, as: Memory}
+          - {of: kernel, as: Kernel, fits: 18}
 
   - row: Throttling
     panels:
       - kind: timeline
         title: What the firmware says
-        about: Weak supply, capped and throttled clock, soft limit. Dark is well.
+        about: Weak supply, capped and throttled clock, soft limit. A gap is a time without data.
         size: [24, 9]
-        words: {0: "- transparent", 1: yes red}
+        words: {0: no green, 1: yes red}
         ask: [{expr: "rpi_throttle_active{@}", legend: "{{instance}} {{condition}}"}]
       - kind: lines
         title: Share of the time
@@ -88,18 +91,21 @@ rows:
         title: When it last began
         about: Since the start of the exporter.
         size: [12, 7]
+        list: condition
         ask: [{expr: "1000 * rpi_throttle_last_event_timestamp_seconds{@}"}]
         columns:
+          - {of: condition, as: Condition, fits: 14, steps: [blue], words: {none: none blue}}
           - {of: instance, as: Host}
-          - {of: condition, as: Condition}
-          - {of: A, as: When, unit: dateTimeFromNow}
+          - {of: A, as: When, unit: dateTimeFromNow, fits: 11}
       - kind: matrix
         title: Since boot
         about: What the firmware remembers since the board was started.
         size: [12, 7]
         words: {0: no green, 1: yes orange}
+        by: [instance, condition]
+        known: "rpi_throttle_occurred_since_boot{@}"
         ask: [{expr: "max by (instance, condition) (rpi_throttle_occurred_since_boot{@})"}]
-        matrix: [instance, condition]
+        matrix: [condition, instance]
 
   - row: Heat
     panels:
@@ -117,7 +123,7 @@ rows:
         unit: percentunit
         ask:
           - expr: >-
-              1 - sum by (instance) (rate(rpi_soc_temperature_sampled_celsius_bucket{@,le="80"}[$__rate_interval]))
+              1 - sum by (instance) (rate(rpi_soc_temperature_sampled_celsius_bucket{@,le=~"80|80.0"}[$__rate_interval]))
               / sum by (instance) (rate(rpi_soc_temperature_sampled_celsius_count{@}[$__rate_interval]))
             legend: "{{instance}}"
       - kind: lines
@@ -131,6 +137,8 @@ rows:
         size: [12, 8]
         unit: celsius
         steps: [red, orange 0, green 10]
+        by: [instance]
+        known: "rpi_board_info{@}"
         ask:
           - expr: >-
               max by (instance) (rpi_temperature_limit_celsius{@,limit="throttle_start"})
@@ -166,7 +174,7 @@ rows:
         title: Under-voltage, as the kernel says it
         about: The kernel's driver, held for two seconds each time.
         size: [12, 8]
-        words: {0: "- transparent", 1: too weak red}
+        words: {0: no green, 1: too weak red}
         ask: [{expr: "rpi_undervoltage_alarm{@}", legend: "{{instance}}"}]
       - kind: lines
         title: What the board draws
@@ -177,14 +185,16 @@ rows:
         title: What the supply promised
         about: At boot, Pi 5. With less than 5 A all of USB gets 600 mA.
         size: [12, 8]
+        by: [instance]
+        known: "rpi_psu_max_current_amperes{@}"
         ask:
           - {expr: "max by (instance) (rpi_psu_max_current_amperes{@})"}
           - {expr: "max by (instance) (rpi_usb_max_current_enabled{@})"}
           - {expr: "max by (instance) (rpi_usb_over_current_at_boot{@})"}
           - {expr: "max by (instance) (rpi_rtc_battery_volts{@})"}
         columns:
-          - {of: instance, as: Host}
           - {of: A, as: Promised, unit: amp, steps: [orange, green 5]}
+          - {of: instance, as: Host}
           - {of: B, as: Full USB current, words: {0: no orange, 1: yes green}}
           - {of: C, as: USB drew too much, words: {0: no green, 1: yes red}}
           - {of: D, as: Clock cell, unit: volt}

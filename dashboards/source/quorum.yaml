@@ -1,6 +1,7 @@
 title: "Gjallarhorn: quorum"
 uid: gjallarhorn-quorum
 about: Does the cluster survive one more failure, who leads, who is missing, and what may be restarted?
+role: quorum
 variables:
   - {label: cluster, of: quorum_voters}
   - {label: instance, of: "quorum_voters{@}"}
@@ -9,76 +10,104 @@ rows:
   - row: Now
     panels:
       - kind: stat
-        title: Failures survived now
-        about: Voters that may fail at the same time. 0 means that the next one stops the cluster.
-        steps: [red, green 1]
-        ask: [{expr: "max by (cluster) (quorum_failures_tolerable{@})", legend: "{{cluster}}"}]
-      - kind: stat
-        title: One after another
-        about: Members that may fail with time between them for a standby to take over.
-        steps: [red, green 1]
-        ask: [{expr: "max by (cluster) (quorum_failures_tolerable_sequential{@})", legend: "{{cluster}}"}]
-      - kind: stat
-        title: HA in truth
-        about: One more failure is survived, or it is not.
-        words: {0: "NO red", 1: "yes green"}
-        ask: [{expr: "max by (cluster) (quorum_ha{@})", legend: "{{cluster}}"}]
-      - kind: stat
-        title: HA by microk8s status
-        about: It counts who has the role voter and never asks whether they live. When it differs from the left, believe the left.
-        words: {0: "no text", 1: "yes text"}
-        ask: [{expr: "max by (cluster) (quorum_ha_reported{@})", legend: "{{cluster}}"}]
-      - kind: stat
-        title: Join, leave or upgrade
-        about: Whether a node may join, leave or be upgraded now.
-        words: {0: "not now red", 1: "may be done green"}
-        ask: [{expr: "min by (cluster) (quorum_safe_to_change{@})", legend: "{{cluster}}"}]
-      - kind: stat
-        title: Leaders confirmed
-        about: A voter that says so of itself, while no other does.
-        words: {0: "none red", 1: "one green"}
-        ask: [{expr: "max by (cluster) (quorum_leader_confirmed{@})", legend: "{{cluster}}"}]
+        title: The cluster
+        about: Whether one more voter may fail now. If one exporter sees a quorum, there is one.
+        words:
+          0: No quorum red
+          1: No leader red
+          2: One more failure stops it orange
+          3: Survives a failure green
+        by: [cluster]
+        known: "quorum_voters{@}"
+        ask:
+          - expr: >-
+              0 * group by (cluster) (max by (cluster) (quorum_margin{@}) < 0)
+              or 1 + (max by (cluster) (quorum_leader_confirmed{@}) == 0)
+              or 2 + max by (cluster) (quorum_ha{@})
+            legend: "{{cluster}}"
       - kind: table
         title: Members
-        about: Who is a member and as what, whether it answers, and whether it may be stopped. Before a restart look at the last column.
-        size: [14, 8]
+        about: Before a restart, look at "May stop". It has no data if the exporters cannot tell.
+        size: [14, 7]
+        by: [cluster, node]
+        known: "quorum_member_info{@}"
         ask:
-          - {expr: "max by (cluster, node, role) (quorum_member_info{@})"}
           - {expr: "max by (cluster, node) (quorum_peer_up{@})"}
+          - {expr: "min by (cluster, node) (quorum_safe_to_stop{@})"}
+          - {expr: "max by (cluster, node, role) (quorum_member_info{@})"}
           - {expr: "max by (cluster, node) (quorum_peer_member{@})"}
           - {expr: "max by (cluster, node) (quorum_peer_table_differs{@})"}
           - {expr: "max by (cluster, node) (quorum_peer_rtt_seconds{@})"}
-          - {expr: "min by (cluster, node) (quorum_safe_to_stop{@})"}
         columns:
-          - {of: cluster, as: Cluster}
+          - {of: A, as: Answers, words: {0: "NO red", 1: "yes green"}}
           - {of: node, as: Node}
+          - {of: B, as: May stop, words: {0: "NO red", 1: "yes green"}}
           - {of: role, as: Role}
-          - {of: B, as: Answers, words: {0: "NO red", 1: "yes green"}}
-          - {of: C, as: Member, words: {0: "NO red", 1: "yes green"}}
-          - {of: D, as: List of members, words: {0: "as the leader green", 1: "another orange"}}
-          - {of: E, as: Answer takes, unit: s}
-          - {of: F, as: May be stopped, words: {0: "NO red", 1: "yes green"}}
+          - {of: D, as: Member, words: {0: "NO red", 1: "yes green"}}
+          - {of: E, as: Member list, words: {0: "as the leader green", 1: "another orange"}}
+          - {of: F, as: Answer takes, unit: s}
+          - {of: cluster, as: Cluster}
+      - kind: table
+        title: Why one more failure is not survived
+        about: The first reason, as each exporter sees it.
+        size: [10, 7]
+        list: reason
+        ask:
+          - {expr: 'group by (instance, reason) (quorum_ha_reason{@,reason!~"ok|worker"} == 1)'}
+        columns:
+          - of: reason
+            as: Reason
+            steps: [orange]
+            words:
+              stopped: MicroK8s is stopped orange
+              low_memory_guard: too little memory for dqlite orange
+              addon_disabled: the addon ha-cluster is off orange
+              unreachable: no member can be reached red
+              no_quorum: no quorum red
+              no_leader: no leader red
+              too_few_members: fewer than three members orange
+              voters_not_promoted: fewer than three voters orange
+              voter_offline: a voter does not answer orange
+              voter_lagging: a voter stores nothing orange
+          - {of: instance, as: Seen by}
+      - kind: table
+        title: What the cluster survives
+        about: >-
+          Voters that may fail at once, and members that may fail one after another with time for a standby to take over. "May change" is
+          whether a node may join, leave or be upgraded. `microk8s status` counts voters without asking whether they are alive.
+        size: [24, 4]
+        by: [cluster]
+        known: "quorum_voters{@}"
+        ask:
+          - {expr: "max by (cluster) (quorum_failures_tolerable{@})"}
+          - {expr: "min by (cluster) (quorum_safe_to_change{@})"}
+          - {expr: "max by (cluster) (quorum_failures_tolerable_sequential{@})"}
+          - {expr: "max by (cluster) (quorum_leader_confirmed{@})"}
+          - {expr: "max by (cluster) (quorum_ha_reported{@})"}
+        columns:
+          - {of: A, as: Failures at once, steps: [red, green 1]}
+          - {of: cluster, as: Cluster}
+          - {of: B, as: May change, words: {0: "not now red", 1: "yes green"}}
+          - {of: C, as: One after another, steps: [red, green 1]}
+          - {of: D, as: Leader, words: {0: "none red", 1: "confirmed green"}}
+          - {of: E, as: HA by microk8s status, words: {0: "no blue", 1: "yes blue"}}
       - kind: matrix
         title: Who reaches whom
         about: One line for each exporter. A line that differs is a way that is closed.
-        size: [10, 8]
+        size: [14, 7]
         words: {0: "NO red", 1: "yes green"}
+        by: [instance, node]
+        known: "quorum_peer_up{@}"
         ask: [{expr: "max by (instance, node) (quorum_peer_up{@})"}]
         matrix: [instance, node]
-      - kind: matrix
-        title: Why one more failure is not survived
-        about: The first thing in the way, as each exporter sees it.
-        size: [14, 6]
-        words: {0: "- text", 1: "this text"}
-        ask: [{expr: "max by (instance, reason) (quorum_ha_reason{@} == 1)"}]
-        matrix: [instance, reason]
-      - kind: matrix
+      - kind: table
         title: Whose list is believed
         about: The leader's is best; a file says what was true some time ago.
-        size: [10, 6]
-        words: {1: "yes text"}
+        size: [10, 7]
         ask: [{expr: "max by (instance, source) (quorum_view_authority{@} == 1)"}]
-        matrix: [instance, source]
+        columns:
+          - {of: instance, as: Host}
+          - {of: source, as: List of}
 
   - row: Votes and leader
     panels:
@@ -92,10 +121,10 @@ rows:
           - {expr: "max by (cluster) (quorum_size{@})", legend: "{{cluster}} needed"}
       - kind: timeline
         title: Who leads
-        about: Confirmed leaders only; a gap is a time without one.
+        about: Confirmed leaders only. A gap is a time without data.
         size: [12, 8]
-        words: {1: "leads green"}
-        ask: [{expr: "max by (cluster, node) (quorum_leader_info{@})", legend: "{{cluster}} {{node}}"}]
+        words: {0: "does not lead blue", 1: "leads green"}
+        ask: [{expr: "max by (cluster, node) (quorum_leader_info{@} or 0 * quorum_member_info{@})", legend: "{{cluster}} {{node}}"}]
       - kind: lines
         title: Elections
         about: Each stops all writes for five to ten seconds.
@@ -140,6 +169,8 @@ rows:
         title: Stores
         about: What lies on the disk of each node.
         size: [24, 7]
+        by: [cluster, instance]
+        known: "quorum_store_bytes{@}"
         ask:
           - {expr: "max by (cluster, instance) (quorum_store_writable{@})"}
           - {expr: "max by (cluster, instance) (quorum_store_bytes{@})"}
@@ -148,14 +179,14 @@ rows:
           - {expr: "max by (cluster, instance) (quorum_store_corrupt_files{@})"}
           - {expr: "1000 * max by (cluster, instance) (quorum_raft_snapshot_timestamp_seconds{@})"}
         columns:
-          - {of: cluster, as: Cluster}
-          - {of: instance, as: Host}
           - {of: A, as: Can write, words: {0: "NO red", 1: "yes green"}}
+          - {of: instance, as: Host}
           - {of: B, as: Size, unit: bytes}
           - {of: C, as: Open segments}
           - {of: D, as: Holes, steps: [green, red 1]}
           - {of: E, as: Corrupt files, steps: [green, orange 1]}
-          - {of: F, as: Snapshot, unit: dateTimeFromNow}
+          - {of: F, as: Snapshot, unit: dateTimeFromNow, fits: 16}
+          - {of: cluster, as: Cluster}
 
   - row: Ways and certificates
     panels:
@@ -174,11 +205,13 @@ rows:
         title: Certificates
         about: All nodes share cluster.crt, and `microk8s refresh-certs` does not renew it.
         size: [12, 7]
-        ask: [{expr: "(min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds{@}) - time())"}]
+        by: [instance, file]
+        known: "quorum_certificate_not_after_timestamp_seconds{@}"
+        ask: [{expr: "(min by (instance, file) (quorum_certificate_not_after_timestamp_seconds{@}) - time())"}]
         columns:
-          - {of: cluster, as: Cluster}
-          - {of: file, as: File}
           - {of: A, as: Left, unit: s, steps: [red, orange 604800, green 2592000]}
+          - {of: file, as: File, fits: 12}
+          - {of: instance, as: Host}
       - kind: table
         title: Fingerprints of cluster.crt
         about: One for each cluster, on all nodes.
@@ -193,15 +226,19 @@ rows:
         about: Its address is its own, its name has one, the leader knows it, its list is fresh.
         size: [12, 7]
         words: {0: "NO red", 1: "ok green"}
+        by: [instance, check]
+        known: "quorum_identity_ok{@}"
         ask: [{expr: "min by (instance, check) (quorum_identity_ok{@})"}]
-        matrix: [instance, check]
-      - kind: matrix
+        matrix: [check, instance]
+      - kind: table
         title: Lock files of MicroK8s
         about: They say why dqlite or HA is off on a node.
         size: [12, 7]
-        words: {0: "- text", 1: "there text"}
-        ask: [{expr: "max by (instance, lock) (microk8s_lock{@})"}]
-        matrix: [instance, lock]
+        list: lock
+        ask: [{expr: "max by (instance, lock) (microk8s_lock{@} == 1)"}]
+        columns:
+          - {of: lock, as: File, fits: 22, steps: [blue], words: {none: none blue}}
+          - {of: instance, as: Host}
 
   - row: Services
     panels:

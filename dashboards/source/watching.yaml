@@ -1,6 +1,8 @@
 title: "Gjallarhorn: watching"
 uid: gjallarhorn-watching
 about: Who watches, how well each exporter sees, and whether what it sees reaches a person.
+role: ".*"
+others: up{@host,job=~".*gjallarhorn-router.*"}
 variables:
   - {label: instance, of: gjallarhorn_build_info}
   - {label: role, of: "gjallarhorn_role_expected{@}"}
@@ -9,77 +11,82 @@ rows:
   - row: Now
     panels:
       - kind: stat
-        title: Programs that answer
-        about: Exporters and routers that Prometheus scrapes.
-        steps: [red, green 1]
-        ask: [{expr: 'sum(up{@host,job=~".*gjallarhorn.*"})'}]
-      - kind: stat
-        title: Programs that do not
-        about: Their hosts are watched by nobody.
+        title: Problems
+        about: >-
+          A source is unreadable if its last reading failed, or if it has missed three readings and five minutes. One that a host does not
+          have is not counted. A missing role was seen on its host before.
         steps: [green, red 1]
-        ask: [{expr: 'count(up{@host,job=~".*gjallarhorn.*"} == 0) or 0 * count(up{@host,job=~".*gjallarhorn.*"})'}]
-      - kind: stat
-        title: Roles that are missing
-        about: Seen on a host before and gone now.
-        steps: [green, red 1]
-        ask: [{expr: "count(gjallarhorn_role_expected{@} == 1 unless on (instance, role) gjallarhorn_role_active{@} == 1) or 0 * count(gjallarhorn_role_expected{@})"}]
-      - kind: stat
-        title: Sources that hang
-        about: A call into the kernel that does not come back.
-        steps: [green, red 1]
-        ask: [{expr: "count(gjallarhorn_source_blocked_seconds{@} > 0) or 0 * count(gjallarhorn_source_up{@})"}]
-      - kind: stat
-        title: Oldest word of a source
-        about: Of those that have ever given data. Old numbers are dropped from the page after their limit.
-        unit: s
-        steps: [green, orange 120, red 600]
-        ask: [{expr: "max(time() - gjallarhorn_source_last_success_timestamp_seconds{@})"}]
-      - kind: stat
-        title: Alerts that fire
-        about: The heartbeat is not counted.
-        steps: [green, orange 1]
-        ask: [{expr: 'count(ALERTS{@host,alertstate="firing",alertname!="Watchdog"}) or 0 * count(up{@host})'}]
+        ask:
+          - expr: >-
+              count(group by (job, instance) (@down(.*) or up{@host,job=~".*gjallarhorn.*"} == 0))
+              or 0 * count(up{@host,job=~".*gjallarhorn.*"})
+            legend: Programs down
+            gaps: "@down(.*)"
+          - {expr: "count(@role_missing($role)) or 0 * group(@active($role))", legend: Roles missing, gaps: "@down($role)"}
+          - expr: count(@unread($role)) or 0 * group(@active($role))
+            legend: Sources unreadable
+            steps: [green, orange 1]
+            gaps: "@down($role)"
+          - expr: count(@firing(.*)) or 0 * group(ALERTS{alertname="Watchdog",alertstate="firing"})
+            legend: Alerts that fire
+            steps: [green, orange 1]
       - kind: table
-        title: Alerts that fire, by host
-        about: As Prometheus sees them; what Alertmanager holds back is among them.
+        title: Alerts
+        about: >-
+          The most severe first, silenced ones too. "no data" is an alert whose fault can be neither seen nor ruled out now. "pending" has
+          not lasted long enough.
         size: [24, 7]
-        ask: [{expr: 'count by (alertname, severity, instance) (ALERTS{@host,alertstate="firing"})'}]
+        ask: [{expr: "@alerts"}]
         columns:
-          - {of: severity, as: Severity}
-          - {of: alertname, as: Alert}
-          - {of: instance, as: Host}
-          - {of: A, as: Count}
+          - of: A
+            as: State
+            words: {0: none green, 2: pending yellow, 3: info blue, 4: no data grey, 5: warning orange, 6: no data grey, 7: critical red}
+          - {of: alert, as: Alert, fits: 19}
+          - {of: where, as: Where, fits: 10}
+          - {of: was, as: Last seen as}
 
   - row: What each exporter sees
     panels:
       - kind: table
         title: Sources
-        about: One line for each thing that is read, and why it is not.
+        about: One line for each thing that is read, and why it is not. "not here" is a source that this host need not have.
         size: [24, 10]
+        by: [instance, role, source, item]
+        known: "gjallarhorn_source_up{@}"
         ask:
+          - expr: >-
+              max by (instance, role, source, item) (
+                3 + 0 * @unread($role) and gjallarhorn_source_up == 0
+                or 2 + 0 * @unread($role)
+                or 1 - gjallarhorn_source_up{@}
+              )
           - {expr: "max by (instance, role, source, item, state) (gjallarhorn_source_state{@} == 1)"}
           - {expr: "time() - max by (instance, role, source, item) (gjallarhorn_source_last_success_timestamp_seconds{@})"}
-          - {expr: "max by (instance, role, source, item) (gjallarhorn_source_interval_seconds{@})"}
+          - {expr: "max by (instance, role, source, item) (gjallarhorn_source_interval_seconds{@} or 0 * gjallarhorn_source_up{@})"}
           - {expr: "max by (instance, role, source, item) (gjallarhorn_source_duration_seconds{@})"}
         columns:
+          - {of: A, as: State, words: {0: ok green, 1: not here blue, 2: late orange, 3: fails red}}
           - {of: instance, as: Host}
-          - {of: role, as: Role}
-          - {of: source, as: Source}
+          - {of: source, as: Source, fits: 11}
           - {of: item, as: Item}
-          - {of: state, as: State}
-          - {of: B, as: Last word, unit: s, steps: [green, orange 120, red 600]}
-          - {of: C, as: Read every, unit: s}
-          - {of: D, as: Takes, unit: s}
+          - {of: role, as: Role}
+          - {of: state, as: Last attempt}
+          - {of: C, as: Age of data, unit: s}
+          - {of: D, as: Read every, unit: s, words: {0: each scrape text}}
+          - {of: E, as: Takes, unit: s}
       - kind: timeline
         title: Sources that could not be read
-        about: Only those that have failed, or fail.
+        about: All sources of a host together, and each one that failed in this time.
         size: [24, 8]
         words: {0: "NO red", 1: "ok green"}
         ask:
-          - expr: "gjallarhorn_source_up{@} and on (instance, role, source, item) min_over_time(gjallarhorn_source_up{@}[$__range]) == 0"
+          - {expr: "min by (instance) (gjallarhorn_source_up{@} unless ignoring (state) @optional)", legend: "{{instance}}"}
+          - expr: >-
+              gjallarhorn_source_up{@} and min_over_time(gjallarhorn_source_up{@}[$__range] @ end()) == 0
+              unless ignoring (state) @optional
             legend: "{{instance}} {{role}} {{source}} {{item}}"
       - kind: lines
-        title: Age of the last word
+        title: Age of the data
         about: A line that climbs is a source that gives nothing any more.
         unit: s
         ask:
@@ -94,10 +101,13 @@ rows:
             legend: "{{instance}} {{role}} {{source}} {{item}}"
       - kind: lines
         title: Failed attempts
-        about: Nothing is drawn where nothing failed. The table of sources says why the last attempt failed.
+        about: The table of sources says why the last attempt failed.
         ask:
-          - expr: "sum by (instance, role, source) (increase(gjallarhorn_source_errors_total{@}[$__rate_interval])) > 0"
-            legend: "{{instance}} {{role}} {{source}}"
+          - expr: >-
+              sum by (instance, role) (
+                increase(gjallarhorn_source_errors_total{@}[$__rate_interval]) unless on (instance, role, source, item) @optional
+              )
+            legend: "{{instance}} {{role}}"
       - kind: lines
         title: Hangs for
         about: How long a call into the kernel has not come back.
@@ -121,38 +131,38 @@ rows:
 
   - row: The way to the phone
     panels:
+      - kind: table
+        title: Targets
+        about: A target refuses if its webhook is gone or its password is wrong. After two minutes of waiting RouterOldestUndelivered fires.
+        size: [10, 5]
+        by: [instance, target]
+        known: "gjallarhorn_router_target_up{@host}"
+        ask:
+          - {expr: "min by (instance, target) (gjallarhorn_router_target_up{@host})"}
+          - {expr: "max by (instance, target) (gjallarhorn_router_oldest_undelivered_seconds{@host})"}
+        columns:
+          - {of: A, as: Messages, words: {0: "refuses red", 1: "takes green"}}
+          - {of: target, as: Target}
+          - {of: B, as: Oldest waits, unit: s, steps: [green, orange 30, red 120]}
+          - {of: instance, as: Router}
       - kind: stat
-        title: Targets that take messages
-        about: 0 is a webhook that is gone, or a wrong password.
-        size: [6, 5]
-        words: {0: "refuses red", 1: "takes green"}
-        ask: [{expr: "min by (instance, target) (gjallarhorn_router_target_up{@host})", legend: "{{target}}"}]
-      - kind: stat
-        title: Oldest undelivered message
-        about: Above two minutes RouterOldestUndelivered fires.
-        size: [6, 5]
-        unit: s
-        steps: [green, orange 30, red 120]
-        ask: [{expr: "max by (instance, target) (gjallarhorn_router_oldest_undelivered_seconds{@host})", legend: "{{target}}"}]
-      - kind: stat
-        title: Journal
-        about: Without it what waits would not survive a restart.
-        size: [4, 5]
-        words: {0: "in memory only red", 1: "on disk green"}
-        ask: [{expr: "min by (instance) (gjallarhorn_router_journal_up{@host})", legend: "{{instance}}"}]
-      - kind: stat
-        title: Given up
-        about: In the last 24 hours. The ledger has the reason of each.
-        size: [4, 5]
+        title: Router
+        about: >-
+          Without its journal, what waits would not survive a restart. The ledger has the reason for each message that was given up. An
+          Alertmanager that says nothing for minutes has stopped, or cannot reach the router.
+        size: [14, 5]
         steps: [green, red 1]
-        ask: [{expr: "sum(floor(increase(gjallarhorn_router_dead_letters_total{@host}[24h])))"}]
-      - kind: stat
-        title: Senders last heard
-        about: An Alertmanager that says nothing for minutes has stopped, or cannot reach the router.
-        size: [4, 5]
-        unit: s
-        steps: [green, red 300]
-        ask: [{expr: "max by (sender) (gjallarhorn_router_last_webhook_age_seconds{@host})", legend: "{{sender}}"}]
+        ask:
+          - expr: min(gjallarhorn_router_journal_up{@host})
+            legend: Journal
+            words: {0: "in memory only red", 1: "on disk green"}
+            gaps: &routers up{@host,job=~".*gjallarhorn-router.*"} == 0 or absent(gjallarhorn_router_journal_up{@host})
+          - {expr: "sum(floor(increase(gjallarhorn_router_dead_letters_total{@host}[24h])))", legend: "Given up, 24 h", gaps: *routers}
+          - expr: max(gjallarhorn_router_last_webhook_age_seconds{@host})
+            legend: Longest silence of a sender
+            unit: s
+            steps: [green, red 300]
+            gaps: *routers
       - kind: lines
         title: Deliveries
         about: By how they ended.

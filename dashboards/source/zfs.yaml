@@ -1,75 +1,106 @@
 title: "Gjallarhorn: ZFS pools"
 uid: gjallarhorn-zfs
 about: What is lost, what may be lost next, and what runs on the pools of all hosts.
+role: zfs
 span: 24h
 variables:
-  - {label: instance, of: zfs_pool_state}
-  - {label: pool, of: "zfs_pool_state{@}"}
+  - {label: instance, of: zfs_pool_expected}
+  - {label: pool, of: "zfs_pool_expected{@}"}
 
 rows:
   - row: Now
     panels:
       - kind: stat
-        title: Pools not online
-        about: Pools whose state is anything but ONLINE. Above 0, look at the bands below.
+        title: Problems
+        about: A pool that is not imported or does not answer is not online. `zpool status -v` lists the damaged files.
         steps: [green, red 1]
-        ask: [{expr: 'count(zfs_pool_state{@,state!="online"} == 1) or 0 * count(zfs_pool_state{@})'}]
-      - kind: stat
-        title: Disks that may still fail
-        about: Per pool, at its weakest vdev. 0 means that the next disk takes the pool, -1 that the data is unavailable.
-        size: [8, 4]
-        steps: [red, orange 1, green 2]
-        ask: [{expr: "min by (instance, pool) (zfs_pool_redundancy_remaining{@})", legend: "{{instance}} {{pool}}"}]
-      - kind: stat
-        title: Damaged files
-        about: Permanent errors that no copy could repair. Restore what `zpool status -v` lists.
-        steps: [green, red 1]
-        ask: [{expr: "sum(zfs_pool_data_errors{@})"}]
-      - kind: stat
-        title: Days since the last scrub
-        about: The last scrub that reached its end. The alert comes after 35 days.
-        size: [8, 4]
-        unit: d
-        steps: [green, orange 32, red 35]
         ask:
-          - expr: "floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)"
-            legend: "{{instance}} {{pool}}"
+          - {expr: "sum(@pool_state(@) > bool 0)", legend: Pools not online, gaps: "@pool_gaps(@; zfs_pool_state)"}
+          - {expr: "sum(zfs_pool_damaged_leaves{@})", legend: Failed disks, gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"}
+          - {expr: "sum(zfs_pool_data_errors{@})", legend: Damaged files, gaps: "@pool_gaps(@; zfs_pool_data_errors)"}
+      - kind: table
+        title: Pools
+        about: >-
+          "Can lose" is the disks that may still fail in the weakest vdev. "Full in" continues the last seven days. The alert about a scrub
+          comes after 35 days.
+        size: [14, 7]
+        by: [instance, pool]
+        known: "zfs_pool_expected{@}"
+        ask:
+          - {expr: "@pool_state(@)"}
+          - {expr: "min by (instance, pool) (zfs_pool_redundancy_remaining{@})"}
+          - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@})"}
+          - expr: >-
+              min by (instance, pool) (clamp_max(
+                floor(zfs_pool_available_bytes{@} / clamp_min(-deriv(zfs_pool_available_bytes{@}[7d]), 0.000001) / 86400), 365
+              ))
+          - {expr: "floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)"}
+        columns:
+          - of: A
+            as: State
+            words: &states {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: unavailable red}
+          - {of: instance, as: Host}
+          - {of: pool, as: Pool}
+          - {of: B, as: Can lose, steps: [red, green 1]}
+          - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
+          - {of: D, as: Full in, unit: "suffix: days", steps: [orange, green 30], words: {365: over a year green}}
+          - {of: E, as: Last scrub, unit: "suffix: days ago", fits: 12, steps: [green, orange 32, red 35]}
+      - kind: table
+        title: Failed disks
+        about: Every device that should hold data and does not. The end of its name is on its label.
+        size: [10, 7]
+        list: state
+        ask: [{expr: "@short_names(zfs_vdev_damaged{@} == 1)", gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"}]
+        columns:
+          - {of: state, as: State, fits: 9, steps: [red]}
+          - {of: disk, as: Disk, fits: 10}
+          - {of: instance, as: Host}
+          - {of: pool, as: Pool}
       - kind: timeline
         title: State of each pool
-        about: As the kernel tells it without taking a lock. A gap is a time in which nobody could look.
+        about: As the kernel tells it without taking a lock. A gap is a time without data.
         size: [24, 7]
-        words: {1: ONLINE green, 2: DEGRADED orange, 3: unavailable red}
-        ask:
-          - expr: >-
-              max by (instance, pool) (
-                1 * (zfs_pool_state{@,state="online"} == 1)
-                or 2 * (zfs_pool_state{@,state="degraded"} == 1)
-                or 3 * (zfs_pool_state{@,state!~"online|degraded"} == 1)
-              )
-            legend: "{{instance}} {{pool}}"
+        words: *states
+        ask: [{expr: "@pool_state(@)", legend: "{{instance}} {{pool}}"}]
 
   - row: Disks
     panels:
       - kind: table
-        title: Disks that do not serve
-        about: Every device that should hold data and does not. The last four characters are on its label.
-        size: [12, 7]
-        ask: [{expr: 'zfs_vdev_damaged{@} == 1'}]
+        title: Every disk
+        about: With its read, write and checksum errors of the last 24 hours.
+        size: [14, 8]
+        by: [instance, pool, vdev, disk]
+        ask:
+          - expr: >-
+              max by (instance, pool, vdev, disk) (
+                (
+                  0 * (zfs_vdev_state{@,state="online"} == 1)
+                  or zfs_vdev_state{@,state="degraded"} == 1
+                  or 2 * (zfs_vdev_state{@,state="offline"} == 1)
+                  or 3 * (zfs_vdev_state{@,state!~"online|degraded|offline"} == 1)
+                )
+                * on (instance, pool, vdev) group_left (disk) @disks
+              )
+              or on (instance, pool) NaN * group by (instance, pool) (@known(zfs_pool_expected{@}; zfs))
+          - expr: >-
+              sum by (instance, pool, vdev) (round(increase(zfs_vdev_errors_total{@,type=~"read|write|checksum"}[24h])))
+              * on (instance, pool, vdev) group_left (disk) @disks
         columns:
+          - {of: A, as: State, words: {0: ONLINE green, 1: DEGRADED orange, 2: OFFLINE orange, 3: FAILED red}}
+          - {of: disk, as: Disk, fits: 10}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: disk, as: Disk}
-          - {of: vdev, as: Place}
-          - {of: state, as: State}
+          - {of: B, as: Errors, steps: [green, orange 1]}
       - kind: table
         title: What zpool status complains about
         about: Each complaint by itself; none hides another.
-        size: [12, 7]
-        ask: [{expr: "zfs_pool_condition{@} == 1"}]
+        size: [10, 8]
+        list: condition
+        ask: [{expr: "zfs_pool_condition{@} == 1", gaps: "@pool_gaps(@; zfs_pool_healthy)"}]
         columns:
+          - {of: condition, as: Complaint, fits: 23, steps: [orange]}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: condition, as: Complaint}
       - kind: lines
         title: New errors of disks
         about: Read, write and checksum errors as they come. A disk that goes on is to be replaced, after its cable was tried.
@@ -89,42 +120,53 @@ rows:
         unit: s
         steps: [green, red 60]
         ask: [{expr: "zfs_pool_txg_syncing_seconds{@}", legend: "{{instance}} {{pool}}"}]
-      - kind: bars
+      - kind: table
         title: Hot spares
         about: By what they are doing.
         size: [12, 8]
-        ask: [{expr: "zfs_pool_spares{@}", legend: "{{instance}} {{pool}} {{state}}"}]
+        list: state
+        ask: [{expr: "@scraped(zfs_pool_spares{@}) > 0"}]
+        columns:
+          - {of: state, as: State, steps: [orange], words: {avail: available green, none: none blue}}
+          - {of: instance, as: Host}
+          - {of: pool, as: Pool}
+          - {of: A, as: Spares}
 
   - row: Scrub and resilver
     panels:
-      - kind: bars
+      - kind: table
         title: Under way
-        about: How far each scrub or resilver is.
-        unit: percentunit
-        steps: [blue]
-        ask: [{expr: "zfs_scan_progress_ratio{@}", legend: "{{instance}} {{pool}} {{function}}"}]
-      - kind: stat
-        title: Time left
-        about: At the speed so far.
-        size: [4, 7]
-        unit: s
-        ask: [{expr: "zfs_scan_remaining_seconds{@}", legend: "{{instance}} {{pool}}"}]
+        about: How far each scrub or resilver is, and the time left at the speed so far.
+        size: [10, 7]
+        list: function
+        by: [instance, pool]
+        ask:
+          - {expr: "max by (instance, pool, function) (zfs_scan_progress_ratio{@})"}
+          - {expr: "max by (instance, pool) (zfs_scan_remaining_seconds{@})"}
+        columns:
+          - {of: function, as: What, fits: 9, steps: [blue], words: {none: nothing blue}}
+          - {of: instance, as: Host}
+          - {of: pool, as: Pool}
+          - {of: A, as: Done, unit: percentunit}
+          - {of: B, as: Time left, unit: s}
       - kind: table
         title: Last scrub that reached its end
         about: Kept over resilvers, canceled scrubs and reboots.
-        size: [12, 7]
+        size: [14, 7]
+        by: [instance, pool]
+        known: "zfs_pool_expected{@}"
         ask:
+          - {expr: "max by (instance, pool) (zfs_pool_last_scrub_errors{@})"}
           - {expr: "1000 * max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})"}
           - {expr: "max by (instance, pool) (zfs_pool_last_scrub_duration_seconds{@})"}
           - {expr: "max by (instance, pool) (zfs_pool_last_scrub_repaired_bytes{@})"}
-          - {expr: "max by (instance, pool) (zfs_pool_last_scrub_errors{@})"}
         columns:
+          - {of: A, as: Errors, steps: [green, red 1]}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: A, as: Ended, unit: dateTimeFromNow}
-          - {of: B, as: Took, unit: s}
-          - {of: C, as: Repaired, unit: bytes}
-          - {of: D, as: Errors, steps: [green, red 1]}
+          - {of: B, as: Ended, unit: dateTimeFromNow, fits: 16}
+          - {of: C, as: Took, unit: s}
+          - {of: D, as: Repaired, unit: bytes}
 
   - row: Space
     panels:
@@ -155,5 +197,10 @@ rows:
         unit: percentunit
         steps: [green, orange 0.9, red 0.95]
         ask:
-          - expr: "zfs_vdev_allocated_bytes{@} / zfs_vdev_size_bytes{@}"
+          - expr: "@scraped(zfs_vdev_allocated_bytes{@}) / zfs_vdev_size_bytes{@}"
             legend: "{{instance}} {{pool}} {{vdev}}"
+      - kind: lines
+        title: Size of the ARC
+        about: The memory that ZFS uses as its cache. It needs node_exporter, with the same `instance`.
+        unit: bytes
+        ask: [{expr: "max by (instance) (node_zfs_arc_size and on (instance) zfs_up{@host})", legend: "{{instance}}"}]

@@ -1,7 +1,9 @@
 //! Checks the dashboards: the JSON is generated from the sources, it passes all checks, and every query has a result in a
-//! Prometheus that scraped real programs. So has every query of the router's wall page.
+//! Prometheus that scraped real programs. So has every query of the router's wall page. `shown` checks what the panels say.
 
 mod answered;
+mod house;
+mod shown;
 mod wall;
 
 use std::path::PathBuf;
@@ -11,9 +13,22 @@ use gjallarhorn_rig::place::checkout;
 use gjallarhorn_suite::contract::known_metrics::KnownMetrics;
 use gjallarhorn_suite::contract::{golden, phone};
 use gjallarhorn_suite::dashboards::source::Dashboard;
-use gjallarhorn_suite::dashboards::{checks, grafana};
+use gjallarhorn_suite::dashboards::terms::Common;
+use gjallarhorn_suite::dashboards::{checks, grafana, layout};
 use gjallarhorn_suite::tree;
 use serde_json::Value;
+
+/// The series about alerts, with the labels of all alerts that the dashboards use.
+const ALERTS: &str = "families:
+  - name: ALERTS
+    from: prometheus
+    version: 2.42.0
+    labels: {alertname: any, alertstate: [pending, firing], severity: any, job: any, instance: any, cluster: any}
+  - name: gjallarhorn:alert:state
+    from: rules
+    version: this checkout
+    labels: {alert_state: [fault, no_data], alert_id: any, alert_group: any, severity: any, job: any, instance: any}
+";
 
 fn folder() -> PathBuf {
     checkout().join("dashboards")
@@ -40,9 +55,11 @@ fn generated() -> Result<Vec<Value>> {
 fn every_file_is_generated_from_its_source() -> Result<()> {
     let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
     let sources = sources()?;
+    let common = Common::parse(&tree::read(&folder().join("source/common.yml"))?)?;
     let mut findings = Vec::new();
     for dashboard in &sources {
-        let fresh = serde_json::to_string_pretty(&grafana::render(dashboard))? + "\n";
+        let json = grafana::render(dashboard, &common).with_context(|| dashboard.uid.clone())?;
+        let fresh = serde_json::to_string_pretty(&json)? + "\n";
         findings.extend(golden::compare(&folder(), &format!("{}.json", dashboard.uid), &fresh, write)?);
     }
     assert_eq!(findings, [""; 0]);
@@ -50,10 +67,20 @@ fn every_file_is_generated_from_its_source() -> Result<()> {
     Ok(())
 }
 
+/// The README puts all files into one ConfigMap. `kubectl apply` copies that of the chart into an annotation, with escaped quotes.
+#[test]
+fn the_files_fit_into_config_maps() -> Result<()> {
+    let size = |json: &Value| Ok(serde_json::to_string(&serde_json::to_string_pretty(json)?)?.len());
+    let sizes = generated()?.iter().map(size).collect::<Result<Vec<usize>>>()?;
+    assert!(sizes.iter().all(|size| *size < 250 << 10) && sizes.iter().sum::<usize>() < 1 << 20, "{sizes:?}");
+    Ok(())
+}
+
 #[test]
 fn every_dashboard_passes_all_checks() -> Result<()> {
-    let metrics = KnownMetrics::of_checkout()?;
-    let findings: Vec<String> = generated()?.iter().flat_map(|dashboard| checks::check(dashboard, &metrics)).collect();
+    let metrics = KnownMetrics::of_checkout()?.with_foreign(ALERTS)?;
+    let check = |dashboard: &Value| [checks::check(dashboard, &metrics), layout::check(dashboard)].concat();
+    let findings: Vec<String> = generated()?.iter().flat_map(check).collect();
     assert_eq!(findings, [""; 0]);
     Ok(())
 }

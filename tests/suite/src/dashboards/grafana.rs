@@ -1,17 +1,21 @@
-//! The JSON model of a dashboard (schema version 39, Grafana 10.4 and newer), for import by hand and by provisioning.
+//! The JSON model of a dashboard (schema version 39, for Grafana 9.3 and newer), for import by hand and by provisioning.
 
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
 
-use super::panel;
-use super::source::{Dashboard, Row, Variable};
+use super::source::{Dashboard, Panel};
+use super::terms::Common;
+use super::{missing, panel};
 
 /// Columns of a page.
 const PAGE: u8 = 24;
 
 /// The JSON of a dashboard.
-#[must_use]
-pub fn render(dashboard: &Dashboard) -> Value {
-    json!({
+///
+/// # Errors
+/// When an expression has an unknown term, or a panel does not say what it shows without data.
+pub fn render(dashboard: &Dashboard, common: &Common) -> Result<Value> {
+    Ok(json!({
         "__requires": requires(),
         "annotations": {"list": []},
         "description": dashboard.about,
@@ -20,36 +24,36 @@ pub fn render(dashboard: &Dashboard) -> Value {
         "id": null,
         "links": [{"asDropdown": true, "icon": "external link", "includeVars": true, "keepTime": true,
             "tags": ["gjallarhorn"], "targetBlank": false, "title": "Gjallarhorn", "type": "dashboards", "url": ""}],
-        "panels": panels(dashboard),
+        "panels": panels(dashboard, common)?,
         "refresh": "30s",
         "schemaVersion": 39,
         "tags": ["gjallarhorn"],
-        "templating": {"list": variables(dashboard)},
+        "templating": {"list": variables(dashboard, common)?},
         "time": {"from": format!("now-{}", dashboard.span), "to": "now"},
         "timepicker": {},
         "timezone": "browser",
         "title": dashboard.title,
         "uid": dashboard.uid,
         "version": 1,
-    })
+    }))
 }
 
 fn requires() -> Value {
     let panel = |id: &str| json!({"type": "panel", "id": id, "name": id, "version": ""});
     json!([
-        {"type": "grafana", "id": "grafana", "name": "Grafana", "version": "10.4.0"},
+        {"type": "grafana", "id": "grafana", "name": "Grafana", "version": "9.3.0"},
         {"type": "datasource", "id": "prometheus", "name": "Prometheus", "version": "1.0.0"},
         panel("bargauge"), panel("stat"), panel("state-timeline"), panel("table"), panel("timeseries"),
     ])
 }
 
-fn variables(dashboard: &Dashboard) -> Vec<Value> {
+fn variables(dashboard: &Dashboard, common: &Common) -> Result<Vec<Value>> {
     let source = json!({"current": {}, "hide": 0, "includeAll": false, "label": "Data Source", "multi": false,
         "name": "datasource", "options": [], "query": "prometheus", "refresh": 1, "regex": "", "type": "datasource"});
     let job = dashboard.variables.first().map(|first| variable("job", &metric(&first.of)));
     let rest = dashboard.variables.iter().enumerate();
-    let rest = rest.map(|(at, one): (usize, &Variable)| variable(&one.label, &dashboard.expand(&one.of, at)));
-    std::iter::once(source).chain(job).chain(rest).collect()
+    let rest = rest.map(|(at, one)| Ok(variable(&one.label, &common.expand(&one.of, &dashboard.variables[..at])?)));
+    std::iter::once(source).chain(job).map(Ok).chain(rest).collect()
 }
 
 /// The metric of a selector. The variable `job` has the jobs with this metric.
@@ -57,18 +61,37 @@ fn metric(selector: &str) -> String {
     selector.split('{').next().unwrap_or_default().to_owned()
 }
 
+/// "All" also selects series without the label, such as an alert about the whole cluster.
 fn variable(label: &str, selector: &str) -> Value {
     let query = format!("label_values({selector}, {label})");
-    json!({"allValue": ".+", "current": {"selected": true, "text": ["All"], "value": ["$__all"]},
+    json!({"allValue": ".*", "current": {"selected": true, "text": ["All"], "value": ["$__all"]},
         "datasource": panel::datasource(), "definition": query, "hide": 0, "includeAll": true, "label": label, "multi": true,
         "name": label, "options": [], "query": {"query": query, "refId": "choices"}, "refresh": 2, "regex": "",
         "sort": 1, "type": "query"})
 }
 
-/// All panels with their positions: rows from top to bottom, panels from left to right.
-fn panels(dashboard: &Dashboard) -> Vec<Value> {
-    let mut layout = Layout::default();
-    dashboard.rows.iter().flat_map(|row| layout.row(dashboard, row)).collect()
+/// All panels with their positions: rows from top to bottom, panels from left to right. The second panel is that of the exporters.
+fn panels(dashboard: &Dashboard, common: &Common) -> Result<Vec<Value>> {
+    let mut rows = dashboard.rows.clone();
+    let first = rows.first_mut().filter(|row| !row.panels.is_empty()).context("the first row has no panel")?;
+    first.panels.insert(1, common.exporters(dashboard));
+    let (mut layout, mut all) = (Layout::default(), Vec::new());
+    for row in &rows {
+        all.push(layout.heading(&row.row));
+        for panel in &row.panels {
+            let expressions = expressions(dashboard, panel, common).with_context(|| panel.title.clone())?;
+            let (width, height) = panel.size.unwrap_or_else(|| panel::size(panel.kind));
+            let place = layout.place(width, height);
+            all.push(panel::render(panel, layout.id, &place, &expressions));
+        }
+    }
+    Ok(all)
+}
+
+fn expressions(dashboard: &Dashboard, panel: &Panel, common: &Common) -> Result<Vec<String>> {
+    let complete = missing::expressions(panel, panel.role.as_ref().unwrap_or(&dashboard.role))?;
+    let expand = |text: &String| common.expand(text, &dashboard.variables);
+    complete.iter().map(expand).collect()
 }
 
 /// The position of the next panel.
@@ -82,18 +105,9 @@ struct Layout {
 }
 
 impl Layout {
-    fn row(&mut self, dashboard: &Dashboard, row: &Row) -> Vec<Value> {
+    fn heading(&mut self, title: &str) -> Value {
         let place = self.place(PAGE, 1);
-        let heading =
-            json!({"collapsed": false, "gridPos": place, "id": self.id, "panels": [], "title": row.row, "type": "row"});
-        let count = dashboard.variables.len();
-        let panels = row.panels.iter().map(|panel| {
-            let (width, height) = panel.size.unwrap_or_else(|| panel::size(panel.kind));
-            let place = self.place(width, height);
-            panel::render(panel, self.id, &place, &|text| dashboard.expand(text, count))
-        });
-        let panels: Vec<Value> = panels.collect();
-        std::iter::once(heading).chain(panels).collect()
+        json!({"collapsed": false, "gridPos": place, "id": self.id, "panels": [], "title": title, "type": "row"})
     }
 
     fn place(&mut self, width: u8, height: u8) -> Value {

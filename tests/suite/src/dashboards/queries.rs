@@ -24,9 +24,13 @@ pub fn panels(dashboard: &Value) -> Vec<PanelQuery> {
 /// The queries of one panel.
 #[must_use]
 pub fn in_panel(panel: &Value) -> Vec<PanelQuery> {
+    let step = text(panel, "interval")
+        .strip_suffix('m')
+        .and_then(|minutes| minutes.parse::<u64>().ok())
+        .map_or(15, |minutes| minutes * 60);
     let query = |target: &Value| {
         let raw = text(target, "expr");
-        PanelQuery { place: text(panel, "title"), expr: filled(&raw), raw, legend: text(target, "legendFormat") }
+        PanelQuery { place: text(panel, "title"), expr: filled(&raw, step), raw, legend: text(target, "legendFormat") }
     };
     list(panel, "targets").iter().map(query).collect()
 }
@@ -37,7 +41,7 @@ pub fn variables(dashboard: &Value) -> Vec<PanelQuery> {
     let query = |variable: &Value| {
         let raw = text(variable, "definition");
         let (selector, label) = raw.strip_prefix("label_values(")?.strip_suffix(')')?.rsplit_once(", ")?;
-        let expr = filled(&format!("group by ({label}) ({selector})"));
+        let expr = filled(&format!("group by ({label}) ({selector})"), 15);
         Some(PanelQuery { place: text(variable, "name"), raw: raw.clone(), expr, legend: String::new() })
     };
     list(&dashboard["templating"], "list").iter().filter_map(query).collect()
@@ -47,17 +51,19 @@ pub(super) fn list(value: &Value, key: &str) -> Vec<Value> {
     value[key].as_array().cloned().unwrap_or_default()
 }
 
-fn text(value: &Value, key: &str) -> String {
+pub(super) fn text(value: &Value, key: &str) -> String {
     value[key].as_str().unwrap_or_default().to_owned()
 }
 
-/// Fills in Grafana's variables, for the last six hours and with "All" selected.
-fn filled(raw: &str) -> String {
-    let times = [("$__rate_interval", "5m"), ("$__interval", "1m"), ("$__range", "6h")];
-    let mut text = times.iter().fold(raw.to_owned(), |text, (name, value)| text.replace(name, value));
-    while let Some(at) = text.find("\"$") {
+/// Fills in Grafana's variables: for the last six hours with a point every `step` seconds, with "All" selected, and with the default
+/// scrape interval of a data source.
+fn filled(raw: &str, step: u64) -> String {
+    let times = [("$__rate_interval", (step + 15).max(60)), ("$__interval", step), ("$__range", 6 * 3600)];
+    let mut text =
+        times.iter().fold(raw.to_owned(), |text, (name, seconds)| text.replace(name, &format!("{seconds}s")));
+    while let Some(at) = text.find("~\"$") {
         let end = text[at + 2..].find('"').map_or(text.len(), |length| at + 2 + length);
-        text.replace_range(at + 1..end, ".+");
+        text.replace_range(at + 2..end, ".*");
     }
     text
 }
@@ -70,14 +76,14 @@ mod tests {
     #[test]
     fn queries_of_panels_and_variables_are_found() {
         let dashboard = json!({
-            "panels": [{"title": "row"}, {"title": "Errors", "targets": [
+            "panels": [{"title": "row"}, {"title": "Errors", "interval": "5m", "targets": [
                 {"expr": "rate(a_total{job=~\"$job\",b=\"c\"}[$__rate_interval])", "legendFormat": "{{b}}"}]}],
             "templating": {"list": [{"name": "datasource"}, {"name": "pool", "definition": "label_values(a{job=~\"$job\"}, pool)"}]},
         });
         let found = panels(&dashboard);
         assert_eq!((found.len(), found[0].place.as_str()), (1, "Errors"));
-        assert_eq!(found[0].expr, "rate(a_total{job=~\".+\",b=\"c\"}[5m])");
+        assert_eq!(found[0].expr, "rate(a_total{job=~\".*\",b=\"c\"}[315s])");
         let found = variables(&dashboard);
-        assert_eq!((found.len(), found[0].expr.as_str()), (1, "group by (pool) (a{job=~\".+\"})"));
+        assert_eq!((found.len(), found[0].expr.as_str()), (1, "group by (pool) (a{job=~\".*\"})"));
     }
 }

@@ -1,8 +1,7 @@
 //! The source of a dashboard, a YAML file.
 //!
-//! In an expression, `@` stands for the matchers of all variables, and `@host` for those of the host only:
-//! `zfs_pool_state{@,state="online"}`. A colour is `red`, or `red 80` for red from 80 on. `words` replaces numbers by texts:
-//! `TEXT COLOUR`.
+//! Expressions may use `@`, which [`super::terms`] explains. A colour is `red`, or `red 80` for red from 80 on. `words` replaces values
+//! by texts: `TEXT COLOUR`.
 
 use std::collections::BTreeMap;
 
@@ -22,6 +21,10 @@ pub struct Dashboard {
     /// The default time range (`6h`).
     #[serde(default = "six_hours")]
     pub span: String,
+    /// The roles of the exporter that it shows, as a pattern.
+    pub role: String,
+    /// Other programs that it needs: a selector of `up`. Those that are down are named beside the exporters.
+    pub others: Option<String>,
     /// Its variables, in order. The data source and `job` are added before them. Without any, the dashboard always shows everything.
     #[serde(default)]
     pub variables: Vec<Variable>,
@@ -92,8 +95,21 @@ pub struct Panel {
     /// Texts for numbers: `TEXT COLOUR`.
     #[serde(default)]
     pub words: BTreeMap<String, String>,
+    /// The roles that it shows, if not those of the dashboard.
+    pub role: Option<String>,
+    /// The labels that name a row of a table, or a tile.
+    #[serde(default)]
+    pub by: Vec<String>,
+    /// A selector with a series for each row or tile. One that was there within a day stays, as "no data", while its source is silent.
+    pub known: Option<String>,
+    /// Makes a table a list of findings, with the verdict in this label. It has a row "no data" for each host with a gap, and a row
+    /// "none" if there is neither a finding nor a gap.
+    pub list: Option<String>,
     /// Its queries.
     pub ask: Vec<Ask>,
+    /// Leaves out the headings of a table, to have room for one more row.
+    #[serde(default)]
+    pub no_header: bool,
     /// The labels for the rows and the columns of a matrix.
     pub matrix: Option<(String, String)>,
     /// The columns of a table in order.
@@ -114,6 +130,17 @@ pub struct Ask {
     /// The legend of a series, with labels in `{{}}`.
     #[serde(default)]
     pub legend: String,
+    /// For a number about all hosts, or a list: has a series for each host of which something is not known. Then the number is not
+    /// shown in green. The default is `@gaps` of the panel's roles.
+    pub gaps: Option<String>,
+    /// The unit of this tile, if not that of the panel.
+    pub unit: Option<String>,
+    /// The colours of this tile, if not those of the panel.
+    #[serde(default)]
+    pub steps: Vec<String>,
+    /// The texts of this tile, if not those of the panel.
+    #[serde(default)]
+    pub words: BTreeMap<String, String>,
 }
 
 /// One column of a table.
@@ -133,9 +160,19 @@ pub struct Column {
     /// Colours with their thresholds, as in a panel.
     #[serde(default)]
     pub steps: Vec<String>,
+    /// How many characters must fit.
+    pub fits: Option<usize>,
     /// Shows what is wrong instead of the name of an alert, as a link to its runbook.
     #[serde(default)]
     pub runbooks: bool,
+}
+
+impl Column {
+    /// The index of the query whose values it shows; `None` for a label.
+    #[must_use]
+    pub fn query(&self) -> Option<usize> {
+        ('A'..='Z').position(|letter| self.of == letter.to_string())
+    }
 }
 
 impl Dashboard {
@@ -156,41 +193,15 @@ impl Dashboard {
         }
         self
     }
-
-    /// Replaces `@` and `@host` in an expression by matchers for the first `count` variables.
-    #[must_use]
-    pub fn expand(&self, text: &str, count: usize) -> String {
-        let matcher = |label: &str| format!("{label}=~\"${label}\"");
-        let matchers = |labels: &[Variable]| {
-            let names = labels.iter().map(|variable| variable.label.as_str());
-            std::iter::once("job").chain(names).map(matcher).collect::<Vec<_>>().join(",")
-        };
-        let variables = &self.variables[..count.min(self.variables.len())];
-        let hosts: Vec<Variable> = variables.iter().filter(|variable| variable.label == "instance").cloned().collect();
-        text.replace("@host", &matchers(&hosts)).replace('@', &matchers(variables))
-    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn dashboard() -> Dashboard {
-        let text =
-            "{title: t, uid: u, about: a, rows: [], variables: [{label: instance, of: up}, {label: pool, of: x}]}";
-        Dashboard::parse(text).unwrap()
-    }
-
-    #[test]
-    fn variables_are_filled_in() {
-        let expand = |text, count| dashboard().expand(text, count);
-        assert_eq!(expand("a{@,b=\"c\"}", 2), "a{job=~\"$job\",instance=~\"$instance\",pool=~\"$pool\",b=\"c\"}");
-        assert_eq!(expand("a{@host}", 2), "a{job=~\"$job\",instance=~\"$instance\"}");
-        assert_eq!(expand("a{@}", 0), "a{job=~\"$job\"}");
-    }
-
     #[test]
     fn an_unknown_key_is_refused() {
-        assert!(Dashboard::parse("{title: t, uid: u, about: a, rows: [], variables: [], colour: red}").is_err());
+        assert!(Dashboard::parse("{title: t, uid: u, about: a, role: r, rows: []}").is_ok());
+        assert!(Dashboard::parse("{title: t, uid: u, about: a, role: r, rows: [], colour: red}").is_err());
     }
 }

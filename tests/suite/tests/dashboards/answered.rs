@@ -9,8 +9,9 @@ use gjallarhorn_rig::chain::{Exporter, Machine, Pace, World};
 use gjallarhorn_rig::dqlite::{Cluster, HostExporter};
 use gjallarhorn_rig::place::{checkout, temporary};
 use gjallarhorn_rig::process::Program;
-use gjallarhorn_rig::wait::until;
+use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
 use gjallarhorn_suite::dashboards::queries;
+use gjallarhorn_suite::dashboards::reading::Moment;
 use tempfile::TempDir;
 
 use super::wall::Wall;
@@ -22,6 +23,8 @@ const TIMEOUT: Duration = Duration::from_secs(240);
 
 /// Pools: resilvering to a spare, without a disk, with a running scrub, with a finished scrub, and full.
 const POOLS: &[&str] = &["spare-resilvering", "disk-gone", "scrub-running", "scrub-finished", "full"];
+/// The index of the pool without a disk.
+const DEGRADED: usize = 1;
 /// Boards: a Raspberry Pi 5 with under-voltage, a hot one, and one without a detector.
 const BOARDS: &[&str] = &["pi5-undervolt", "pi4-hot", "zero2w"];
 /// The index of the hot board.
@@ -37,6 +40,7 @@ const EXCUSED: &[(&str, &str, &str)] = &[
         "dqlite writes its first snapshot after 512 entries, about three minutes after the test",
     ),
     ("gjallarhorn-quorum", "quorum_store_db_bytes", "it is read from that snapshot"),
+    ("gjallarhorn-quorum", "quorum_ha_reason", "the cluster is healthy; `shown` has one that is not"),
 ];
 
 /// The control group of the service that runs dqlite, and the content of its files.
@@ -53,7 +57,7 @@ const WAITED: &str =
 
 /// A Prometheus with everything that it scrapes. Everything ends when this is dropped.
 struct Scraped {
-    _machines: Vec<(Machine, Exporter)>,
+    machines: Vec<(Machine, Exporter)>,
     _trees: Vec<(TempDir, Exporter)>,
     _members: Vec<HostExporter>,
     _backups: (Photos, Exporter),
@@ -84,7 +88,7 @@ impl Scraped {
         let world = World::behind(&targets.collect::<Vec<_>>(), Pace::Shipped)?;
         restart_throttling(&trees[HOT])?;
         Ok(Self {
-            _machines: machines,
+            machines,
             _trees: trees,
             _members: members,
             _backups: (photos, backups),
@@ -94,11 +98,41 @@ impl Scraped {
         })
     }
 
+    fn now(&self) -> Moment {
+        Moment { port: self.world.prometheus.port, time: unix_now() }
+    }
+
+    /// Waits until a dashboard has a line that starts with each of `wanted`.
+    fn wait_until_shown(&self, uid: &str, wanted: &[&str]) -> Result<()> {
+        let dashboard = super::generated()?.into_iter().find(|one| one["uid"] == uid).context("find the dashboard")?;
+        let mut shown = Vec::new();
+        let seen = until(&format!("{wanted:?} on {uid}"), DEFAULT_TIMEOUT, || {
+            shown = self.now().read(&dashboard).ok()?;
+            wanted.iter().all(|start| shown.iter().any(|line| line.starts_with(start))).then_some(())
+        });
+        seen.with_context(|| shown.join("\n"))
+    }
+
+    /// The real exporters have sources that their machines lack, and those are no gaps. One exporter that stops is.
+    fn check_gaps(&mut self) -> Result<()> {
+        for name in ["zfs", "pi", "node", "quorum", "backup"] {
+            self.wait_until_shown(&format!("gjallarhorn-{name}"), &["Exporters: fresh data <green> | all hosts"])?;
+        }
+        self.wait_until_shown("gjallarhorn-zfs", &["Problems: Damaged files 0 <green>"])?;
+        self.machines[DEGRADED].1.terminate(DEFAULT_TIMEOUT)?;
+        let grey = [
+            "Exporters: exporter down <red> | disk-gone",
+            "Problems: Damaged files no data <grey>",
+            "Pools: no data <grey> | disk-gone | tank",
+        ];
+        self.wait_until_shown("gjallarhorn-zfs", &grey)
+    }
+
     /// The questions that have no answer after the timeout, or when only expected ones are left.
     fn unanswered(&self, questions: &[Question]) -> Vec<Question> {
         let mut open: Vec<Question> = questions.to_vec();
         let _ = until("answers to all questions", TIMEOUT, || {
-            open.retain(|question| !matches!(self.world.prometheus.value(&question.expr), Ok(Some(_))));
+            open.retain(|question| !matches!(self.now().has_number(&question.expr), Ok(true)));
             open.iter().all(excused).then_some(())
         });
         open
@@ -168,7 +202,7 @@ fn questions() -> Result<Vec<Question>> {
 fn every_query_has_a_result() -> Result<()> {
     let questions = questions()?;
     assert!(questions.len() > 120, "only {} questions were found", questions.len());
-    let scraped = Scraped::start()?;
+    let mut scraped = Scraped::start()?;
     let unanswered = scraped.unanswered(&questions);
     let faults = unanswered.iter().filter(|question| !excused(question));
     let faults: Vec<String> = faults.map(|one| format!("{}: {}: {}", one.uid, one.place, one.expr)).collect();
@@ -180,6 +214,7 @@ fn every_query_has_a_result() -> Result<()> {
         None,
         "an unknown value has a result"
     );
+    scraped.check_gaps()?;
     let wall = Wall::start(&scraped.world.prometheus)?;
     wall.wait_for_numbers(true)?;
     drop(scraped);

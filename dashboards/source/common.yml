@@ -1,0 +1,126 @@
+# What all dashboards share. `@name(first; second)` in an expression stands for a term, with its arguments as %1 and %2.
+terms:
+  # What is not known. %1 is a pattern of roles, and %2 the beginning of the names of their sources.
+
+  active: gjallarhorn_role_active{@host,role=~"%1"} == 1 and on (job, instance) up == 1
+  # Exporters that had the role within a day and are down or no longer scraped, unless another job has taken their place. One that
+  # has been down for longer may have any role.
+  down: >-
+    last_over_time(gjallarhorn_role_expected{@host,role=~"%1"}[1d]) == 1
+    unless on (job, instance) up == 1
+    unless on (instance, role) @active(%1)
+    or up{@host,job=~".*gjallarhorn-exporter.*"} == 0
+    unless on (job, instance) last_over_time(gjallarhorn_build_info{@host}[1d])
+  role_missing: gjallarhorn_role_expected{@host,role=~"%1"} == 1 and gjallarhorn_role_active == 0
+  # Sources that need not be there, as in the alerts SourceStale and BackupUnreadable: what a model does not have, the Pi's device
+  # for root if the other one can be read, and a disk that is only plugged in for its backups.
+  optional: >-
+    gjallarhorn_source_state{role!~"zfs|backup",state=~"absent|unsupported"} == 1
+    unless ignoring (state) gjallarhorn_source_last_success_timestamp_seconds
+    or gjallarhorn_source_state{role="backup",state="absent"} == 1
+    and ignoring (state) gjallarhorn_source_last_success_timestamp_seconds
+    or gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
+    and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+  # Sources whose last reading failed, or that have missed three readings and five minutes.
+  unread: >-
+    (
+      gjallarhorn_source_up{@host,role=~"%1",source=~"%2.*"} == 0
+      or time() - gjallarhorn_source_last_success_timestamp_seconds{@host,role=~"%1",source=~"%2.*"}
+      > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_up)
+    )
+    unless ignoring (state) @optional
+    and on (job, instance, role) gjallarhorn_role_expected == 1
+  gaps: "@down(%1) or @role_missing(%1) or @unread(%1; %2)"
+  # The same for other programs: the targets that are down in the jobs that had the metric %1 within a day.
+  silent: up{@host} == 0 and on (job) last_over_time(%1[1d])
+  # The series of the selector %1, and those of the last day from hosts on which the roles %2 do not read all their sources now.
+  known: >-
+    %1 or last_over_time(%1[1d])
+    unless on (instance) (@active(%2) unless on (job, instance, role) gjallarhorn_source_up == 0)
+    or last_over_time(%1[1d]) and on (job, instance) up == 0
+  # If a target fails while Prometheus restarts, its last samples count as current for five minutes. These are the series of the
+  # selector %1 for which no target that is up has one with the same labels %2.
+  left_over: "%1 unless on (%2) @scraped(%1)"
+  scraped: "%1 and on (job, instance) up == 1"
+  responds: up{job=~".*gjallarhorn-exporter.*|.*node.*"} or 0 * group by (job, instance) (@down(.*))
+  others_down: 3 * group by (instance, what) (label_join(%1 == 0, "what", "", "job"))
+
+  # Alerts. The rule files of earlier releases have no `gjallarhorn:alert:state`; then no alert is shown as "no data".
+
+  firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}
+  without_data: >-
+    @firing(%1) and ignoring (alertstate, alert_id, alert_group, alert_state) gjallarhorn:alert:state{alert_state="no_data"}
+  # Faults that have not lasted long enough for their alert.
+  pending: >-
+    ALERTS{@host,alertstate="pending",severity=~"critical|warning"}
+    or gjallarhorn:alert:state{@host,alert_state=~"fault|no_data",severity=~"critical|warning"}
+    unless ignoring (alertstate, alert_id, alert_group, alert_state) ALERTS{alertstate="firing"}
+  alerts: >-
+    max by (alertname, alert, cluster, where, was) (label_join(label_join(
+      label_join(6 * @without_data(critical) or 4 * @without_data(.*), "was", "", "severity")
+      or ignoring (was) (7 * @firing(critical) or 5 * @firing(warning) or 3 * @firing(.*))
+      or ignoring (was) 2 * group without () (@pending),
+      "where", " ", "instance", "ups", "pool", "device", "namespace", "name", "app", "pod", "persistentvolumeclaim", "cronjob",
+      "target", "item", "role", "source", "check", "node", "cluster"
+    ), "alert", "", "alertname"))
+    or on () label_replace(0 * group(ALERTS{alertname="Watchdog",alertstate="firing"}) unless on () @gaps(.*), "alert", "-", "", "")
+
+  # Pools and backups. %1 is `@` or `@host`.
+
+  # A pool whose disks do not answer is still ONLINE for ZFS.
+  pool_state: >-
+    max by (instance, pool) (
+      0 * (zfs_pool_state{%1,state="online"} == 1)
+      or 2 * (zfs_pool_state{%1,state="degraded"} == 1)
+      or 5 * (zfs_pool_state{%1,state="suspended"} == 1)
+      or 6 * (zfs_pool_state{%1,state!~"online|degraded|suspended"} == 1)
+      or 3 * (zfs_pool_txg_syncing_seconds{%1} > bool 60 > 0)
+      or 1 + 0 * zfs_pool_removed_timestamp_seconds{%1} and zfs_pool_imported == 0
+      or 4 + (zfs_pool_imported{%1} == 0) unless zfs_pool_removed_timestamp_seconds
+    )
+  # Also the pools that lack the metric %2.
+  pool_gaps: "@gaps(zfs) or zfs_pool_expected{%1} == 1 unless on (instance, pool) %2 unless zfs_pool_removed_timestamp_seconds"
+  # The end of a disk's name tells it from the others.
+  short_names: label_replace(label_replace(%1, "disk", "$1", "disk", "(.+)-part[0-9]+"), "disk", "…$1", "disk", ".{3,}(.{8})")
+  disks: group by (instance, pool, vdev, disk) (@short_names(zfs_vdev_info{@,disk!=""}) and on (job, instance) up == 1)
+  overdue: backup_deadline_timestamp_seconds{%1} < time() unless backup_paused == 1
+  # The first reading of a repository can take minutes.
+  backup_gaps: >-
+    @gaps(backup) or gjallarhorn_source_blocked_seconds{@host,role="backup"} unless gjallarhorn_source_up
+    or backup_source_incomplete{%1} == 1
+  backup_state: >-
+    max by (instance, target, item) (
+      7 + 0 * @overdue(%1)
+      or 6 * (backup_last_result{%1,result="failed"} == 1)
+      or 5 * (backup_last_result{%1,result="partial"} == 1)
+      or 4 + (backup_last_success_timestamp_seconds{%1} == 0)
+      or 2 * (backup_paused{%1} == 1)
+      or (0 * backup_deadline_timestamp_seconds{%1} or 1 + 0 * backup_last_success_timestamp_seconds{%1})
+      unless on (instance, target) (
+        label_join(@unread(backup), "target", "", "item") or backup_source_incomplete == 1
+      )
+    )
+    or on (instance, target) NaN * group by (instance, target) (
+      backup_target_info{%1} unless on (instance, target) backup_last_success_timestamp_seconds
+    )
+
+exporters:
+  kind: table
+  title: Exporters
+  about: >-
+    Which exporter is down, or cannot read a source. Meanwhile no number about all hosts is green. An exporter that was removed from
+    Prometheus is listed for a day.
+  size: [8, 4]
+  no_header: true
+  ask:
+    - expr: >-
+        4 * group by (instance) (@down(%1))
+        or 2 * group by (instance, what) (label_join(@role_missing(%1), "what", "", "role"))
+        or group by (instance, what) (label_join(@unread(%1) and on (job, instance) up == 1, "what", "", "source"))
+        or on () label_replace(0 * group(@active(%1)), "instance", "all hosts", "", "")
+  columns:
+    - of: A
+      as: State
+      words: {0: fresh data green, 1: unreadable orange, 2: role missing red, 3: down red, 4: exporter down red}
+    - {of: instance, as: Host, fits: 9}
+    - {of: what, as: What, fits: 11}

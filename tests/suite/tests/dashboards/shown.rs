@@ -1,0 +1,75 @@
+//! What each dashboard says, in words and colours, when the house is healthy, in trouble, and without some or all of its data.
+//!
+//! A file in `situations` has the changes to the healthy house, a line `---`, and then what must be shown: under `[DASHBOARD]`, the
+//! start of a line of [`Moment::read`]. Lines of one panel must be in that order, and begin with the first.
+
+use anyhow::{Context, Result};
+use gjallarhorn_suite::dashboards::queries::{self, PanelQuery};
+use gjallarhorn_suite::dashboards::reading::Moment;
+use serde_json::Value;
+
+use super::house::{Situation, Stored};
+
+/// The name of a situation, its file, for how many seconds it has lasted, and the colours that no panel may have.
+const SITUATIONS: [(&str, &str, u64, &[&str]); 6] = [
+    ("healthy", include_str!("situations/healthy.txt"), 900, &["<red>", "<orange>", "<yellow>"]),
+    ("trouble", include_str!("situations/trouble.txt"), 900, &[]),
+    ("some down", include_str!("situations/some-down.txt"), 900, &[]),
+    ("unreadable", include_str!("situations/unreadable.txt"), 900, &[]),
+    ("all down", include_str!("situations/all-down.txt"), 900, &["<green>"]),
+    // Stored samples have no stale markers, as after a restart of Prometheus: the healthy values are still found.
+    ("just down", include_str!("situations/all-down.txt"), 120, &["<green>"]),
+];
+/// The shortest and the longest time between two scrapes, in seconds.
+const INTERVALS: [u64; 2] = [15, 120];
+
+#[test]
+#[ignore = "needs Prometheus"]
+fn every_dashboard_says_what_is_known_and_what_is_not() -> Result<()> {
+    let cases: Vec<_> = INTERVALS.iter().flat_map(|interval| SITUATIONS.map(|one| (one, *interval))).collect();
+    let situations = cases.iter().map(|&((_, changes, since, _), interval)| Situation { changes, since, interval });
+    let stored = Stored::start(&situations.collect::<Vec<_>>())?;
+    let mut findings = Vec::new();
+    for dashboard in super::generated()? {
+        let uid = dashboard["uid"].as_str().context("a dashboard has a uid")?;
+        for (((name, file, _, forbidden), interval), end) in cases.iter().zip(&stored.ends) {
+            let shown = end.read(&dashboard)?;
+            let coloured = shown.iter().filter(|line| forbidden.iter().any(|colour| line.contains(colour))).cloned();
+            let found = coloured.chain(differences(&expected(file, uid), &shown));
+            findings.extend(found.map(|finding| format!("{uid}, {name}, every {interval} s: {finding}")));
+            if *name == "healthy" {
+                findings.extend(empty_rates(&dashboard, *end)?);
+            }
+        }
+    }
+    assert!(findings.is_empty(), "{}", findings.join("\n"));
+    Ok(())
+}
+
+fn expected<'a>(file: &'a str, uid: &str) -> Vec<&'a str> {
+    let lines = file.lines().skip_while(|line| *line != format!("[{uid}]")).skip(1);
+    lines.take_while(|line| !line.is_empty()).collect()
+}
+
+fn differences(expected: &[&str], shown: &[String]) -> Vec<String> {
+    let title = |line: &str| line.split(": ").next().unwrap_or_default().to_owned();
+    let differs = |(at, wanted): (usize, &&str)| {
+        let place = expected[..at].iter().filter(|earlier| title(earlier) == title(wanted)).count();
+        let line = shown.iter().filter(|line| title(line) == title(wanted)).nth(place);
+        (!line.is_some_and(|line| line.starts_with(wanted))).then(|| format!("expected {wanted:?}, found {line:?}"))
+    };
+    let nothing = expected.is_empty().then(|| "nothing is expected".to_owned());
+    expected.iter().enumerate().filter_map(differs).chain(nothing).collect()
+}
+
+/// The panels about boards whose rates have no value. The window of a rate must hold two scrapes, and `le` may be `80.0`.
+fn empty_rates(dashboard: &Value, end: Moment) -> Result<Vec<String>> {
+    let is_rate = |query: &PanelQuery| query.raw.contains("$__rate_interval") && query.raw.contains("rpi_");
+    let mut empty = Vec::new();
+    for query in queries::panels(dashboard).into_iter().filter(is_rate) {
+        if !end.has_number(&format!("({}) and on (instance) up{{instance=\"pi-2\"}}", query.expr))? {
+            empty.push(format!("{}: no line", query.place));
+        }
+    }
+    Ok(empty)
+}
