@@ -49,6 +49,8 @@ families! {
     /// The members, with their address and role.
     pub MEMBER_INFO = gauge "quorum_member_info" None
         [cluster, backend: BACKENDS, member, address, node, role: Role::WORDS];
+    /// The member that this exporter runs on. No sample if the node is not in the member list.
+    pub OWN_MEMBER_INFO = gauge "quorum_own_member_info" None [cluster, backend: BACKENDS, node, role: Role::WORDS];
     /// Whose member list these metrics are based on.
     pub VIEW_AUTHORITY = gauge "quorum_view_authority" None [cluster, backend: BACKENDS, source: Authority::WORDS];
 

@@ -58,6 +58,9 @@ fn members(assessment: &Assessment, cluster: &str, out: &mut SnapshotBuilder) {
         let node = assessment.input.names.name_of(&member.address);
         let labels = [cluster, DQLITE, &member.id.to_string(), &member.address, node, member.role.word()];
         out.push(&f::MEMBER_INFO, labels, 1_u64);
+        if assessment.input.local.address.as_ref() == Some(&member.address) {
+            out.push(&f::OWN_MEMBER_INFO, [cluster, DQLITE, node, member.role.word()], 1_u64);
+        }
     }
 }
 
