@@ -4,7 +4,12 @@ families:
   - name: up
     from: prometheus
     version: 2.42.0
-    labels: {job: any, instance: any}
+    # `layer`: on the targets of blackbox_exporter.
+    labels: {job: any, instance: any, layer: any}
+  - name: ALERTS_FOR_STATE
+    from: prometheus
+    version: 2.42.0
+    labels: {alertname: any, severity: any}
   - name: ALERTS
     from: prometheus
     version: 2.42.0
@@ -176,6 +181,10 @@ families:
     from: kube-state-metrics
     version: 2.20.0
     labels: {job: any, instance: any, node: any, condition: [DiskPressure, MemoryPressure, NetworkUnavailable, PIDPressure, Ready], status: ["true", "false", unknown]}
+  - name: kube_persistentvolumeclaim_access_mode
+    from: kube-state-metrics
+    version: 2.20.0
+    labels: {job: any, instance: any, namespace: any, persistentvolumeclaim: any, access_mode: [ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod]}
   - name: kube_persistentvolumeclaim_info
     from: kube-state-metrics
     version: 2.20.0
@@ -207,6 +216,10 @@ families:
 
   # Volumes
   - name: kubelet_volume_stats_available_bytes
+    from: kubelet
+    version: 1.34.3
+    labels: {job: any, instance: any, namespace: any, persistentvolumeclaim: any}
+  - name: kubelet_volume_stats_used_bytes
     from: kubelet
     version: 1.34.3
     labels: {job: any, instance: any, namespace: any, persistentvolumeclaim: any}
@@ -267,6 +280,10 @@ families:
     version: 2025.01.20
     labels: {job: any, instance: any}
   - name: minio_cluster_health_capacity_usable_total_bytes
+    from: minio
+    version: 2025.01.20
+    labels: {job: any, instance: any}
+  - name: minio_cluster_health_drives_online_count
     from: minio
     version: 2025.01.20
     labels: {job: any, instance: any}

@@ -9,8 +9,8 @@ tests:
     input_series:
       - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="odin",target="photos",kind="restic",location="/srv/photos"}', values: 1x900}
       # Daily, with eight hours of grace: due at 33 h.
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 3600x400 _x3 3600x30 140000x400}
-      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 118800x400 _x3 118800x30 260000x400}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 3600x416 stale _x3 3600x13 140000x400}
+      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 118800x416 stale _x3 118800x13 260000x400}
       - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 86400x900}
       # Weekly: in time.
       - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="archive",item="pi-2:/home"}', values: 3600x900}
@@ -26,6 +26,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
+              evidence: "fault 123300 123300 BackupOverdue/critical/gjallarhorn-exporter/odin/photos/\ninterval 900"
               summary: "photos: no good backup for 33 h, due every 24 h (restic)"
               over: "photos: overdue backup alert cleared"
               action: >-
@@ -53,71 +54,6 @@ tests:
         eval_time: 45h
         exp_samples: [{labels: '{target="home"}', value: 1}]
 
-  - name: an hourly snapshot and a monthly one are told in their own units
-    interval: 1h
-    input_series:
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x1000}
-      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 8400x1000}
-      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x1000}
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 3600x1000}
-      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 3459600x1000}
-      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 2592000x1000}
-    alert_rule_test:
-      - alertname: BackupOverdue
-        eval_time: 4h
-        exp_alerts:
-          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: hourly}
-            exp_annotations:
-              summary: "tank: no good backup of hourly for 3 h, due every 60 min"
-              over: "tank: hourly, overdue backup alert cleared"
-              action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
-              description: "If the data is lost now, everything since the last good backup is lost with it."
-              runbook_url: /runbooks/BackupOverdue
-      - alertname: BackupOverdue
-        eval_time: 963h
-        exp_alerts:
-          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: hourly}
-            exp_annotations:
-              summary: "tank: no good backup of hourly for 40 days, due every 60 min"
-              over: "tank: hourly, overdue backup alert cleared"
-              action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
-              description: "If the data is lost now, everything since the last good backup is lost with it."
-              runbook_url: /runbooks/BackupOverdue
-          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: monthly}
-            exp_annotations:
-              summary: "tank: no good backup of monthly for 40 days, due every 30 days"
-              over: "tank: monthly, overdue backup alert cleared"
-              action: >-
-                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
-              description: "If the data is lost now, everything since the last good backup is lost with it."
-              runbook_url: /runbooks/BackupOverdue
-
-  - name: a backup that never ran is told once its first deadline has passed
-    interval: 1h
-    input_series:
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 0x200}
-      - {series: 'backup_first_seen_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 0x200}
-      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 0x200}
-      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 118800x200}
-    alert_rule_test:
-      - {alertname: BackupNeverSucceeded, eval_time: 33h, exp_alerts: []}
-      - {alertname: BackupOverdue, eval_time: 73h, exp_alerts: []}
-      - {alertname: BackupLost, eval_time: 73h, exp_alerts: []}
-      - alertname: BackupNeverSucceeded
-        eval_time: 73h
-        exp_alerts:
-          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: etcd-snapshots}
-            exp_annotations:
-              summary: "etcd-snapshots: never succeeded since it was set up 3 days ago. Start it by hand"
-              over: "etcd-snapshots: missing backup alert cleared"
-              action: >-
-                Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain
-                backup` on odin.
-              description: "This backup is in the exporter's configuration, and not one good copy of it was found."
-              runbook_url: /runbooks/BackupNeverSucceeded
-
   - name: an empty backup is told at once, by files or by size; a failed one is not called empty
     interval: 5m
     input_series:
@@ -136,6 +72,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: pg-dump}
             exp_annotations:
+              evidence: "fault 3600 3600 BackupEmpty/critical/gjallarhorn-exporter/odin/pg-dump/\ninterval 900"
               summary: "pg-dump: last backup is EMPTY (0 files, usually 1204). Is its folder mounted?"
               over: "pg-dump: empty backup alert cleared"
               action: >-
@@ -147,6 +84,7 @@ tests:
               runbook_url: /runbooks/BackupEmpty
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: mail}
             exp_annotations:
+              evidence: "fault 3600 3600 BackupEmpty/critical/gjallarhorn-exporter/odin/mail/\ninterval 900"
               summary: "mail: last backup is EMPTY (0 bytes, usually 5GiB). Is its folder mounted?"
               over: "mail: empty backup alert cleared"
               action: >-
@@ -185,6 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: home, result: partial}
             exp_annotations:
+              evidence: "fault 90000 90000 BackupIncomplete/warning/gjallarhorn-exporter/odin/home/\ninterval 900"
               summary: "home: last backup is incomplete, the last good one is 24 h old"
               over: "home: incomplete backup alert cleared"
               action: "Read the log of the backup job for the first error, and start it again."
@@ -192,6 +131,7 @@ tests:
               runbook_url: /runbooks/BackupIncomplete
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: nas, result: failed}
             exp_annotations:
+              evidence: "fault 90000 90000 BackupIncomplete/warning/gjallarhorn-exporter/odin/nas/\ninterval 900"
               summary: "nas: last backup failed. Read the log of its job"
               over: "nas: incomplete backup alert cleared"
               action: "Read the log of the backup job for the first error, and start it again."
@@ -217,6 +157,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: half}
             exp_annotations:
+              evidence: "fault 1800 1800 BackupShrunk/warning/gjallarhorn-exporter/odin/half/\ninterval 900"
               summary: "half: last backup has only 40 % of what is usual. Is something not mounted?"
               over: "half: shrunken backup alert cleared"
               action: >-
@@ -226,6 +167,7 @@ tests:
               runbook_url: /runbooks/BackupShrunk
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: size}
             exp_annotations:
+              evidence: "fault 1800 1800 BackupShrunk/warning/gjallarhorn-exporter/odin/size/\ninterval 900"
               summary: "size: last backup has only 10 % of what is usual. Is something not mounted?"
               over: "size: shrunken backup alert cleared"
               action: >-
@@ -233,44 +175,6 @@ tests:
                 after four more backups.
               description: "Much of what was in the backups before is missing in the newest one."
               runbook_url: /runbooks/BackupShrunk
-
-  - name: all backups gone is critical, the newest deleted a warning for a day, an old one that expires is nothing
-    interval: 1h
-    input_series:
-      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x10 1x90}
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 7200x10 0x90}
-      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="home"}', values: 0x10 1x90}
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="home"}', values: 7200x10 3600x90}
-      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="calm"}', values: 3x100}
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="calm"}', values: 7200x100}
-    alert_rule_test:
-      - alertname: BackupLost
-        eval_time: 12h
-        exp_alerts:
-          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: photos}
-            exp_annotations:
-              summary: "photos: all good backups are GONE. Who deleted them?"
-              over: "photos: lost backup alert cleared"
-              action: >-
-                Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup.
-              description: >-
-                Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
-                script, or somebody who should not have access.
-              runbook_url: /runbooks/BackupLost
-          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: home}
-            exp_annotations:
-              summary: "home: newest backup was deleted, the last good one is 11 h old"
-              over: "home: lost backup alert cleared"
-              action: >-
-                Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup.
-              description: >-
-                Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
-                script, or somebody who should not have access.
-              runbook_url: /runbooks/BackupLost
-    promql_expr_test:
-      - expr: count by (target) (ALERTS{alertname="BackupLost"})
-        eval_time: 50h
-        exp_samples: [{labels: '{target="photos"}', value: 1}]
 
   - name: backups that cannot be seen; a disk that is plugged in only for its backups is nothing
     interval: 5m
@@ -287,6 +191,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, item: photos, target: photos, state: denied}
             exp_annotations:
+              evidence: "fault 7200 7200 BackupUnreadable/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
               summary: "photos: cannot see its backups (denied). Run gjallarhorn-exporter explain backup on odin"
               over: "photos: unreadable backups alert cleared"
               action: "See the reason and the command that helps: `gjallarhorn-exporter explain backup` on odin."
@@ -296,6 +201,7 @@ tests:
               runbook_url: /runbooks/BackupUnreadable
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, item: typo, target: typo, state: absent}
             exp_annotations:
+              evidence: "fault 7200 7200 BackupUnreadable/warning/gjallarhorn-exporter/odin/typo\ninterval 900"
               summary: "typo: cannot see its backups (absent). Run gjallarhorn-exporter explain backup on odin"
               over: "typo: unreadable backups alert cleared"
               action: "See the reason and the command that helps: `gjallarhorn-exporter explain backup` on odin."
@@ -316,6 +222,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: cluster, store: nas}
             exp_annotations:
+              evidence: "fault 7200 7200 BackupStoreUnavailable/warning/gjallarhorn-exporter/odin/cluster/nas\ninterval 900"
               summary: "cluster: Velero cannot use its storage nas, the next backup will fail. Is the server up?"
               over: "cluster: nas, unavailable storage alert cleared"
               action: "Read the reason: `gjallarhorn-exporter explain backup` on odin, or `velero backup-location get`."

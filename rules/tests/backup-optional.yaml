@@ -9,6 +9,7 @@ tests:
     input_series:
       - {series: 'backup_running_since_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 3600x150 stale}
       - {series: 'backup_run_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 14400x150 stale}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 1x150 45000x50}
       - {series: 'backup_usual_duration_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 1200x200}
       - {series: 'backup_running_since_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="archive",item="pi-2:/home"}', values: 3600x150}
       - {series: 'backup_run_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="archive",item="pi-2:/home"}', values: 90000x150}
@@ -20,6 +21,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
+              evidence: "fault 36000 36000 BackupTakesTooLong/warning/gjallarhorn-exporter/odin/photos/\ninterval 900"
               summary: "photos: backup running for 9 h, usually 20 min. Is it stuck?"
               over: "photos: long backup run alert cleared"
               action: >-
@@ -39,6 +41,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos, item: "pi-2:/home"}
             exp_annotations:
+              evidence: "fault 3600 3600 BackupInFuture/warning/gjallarhorn-exporter/odin/photos/pi-2:/home\ninterval 900"
               summary: "photos: last backup of pi-2:/home is dated 23 h ahead. Check the clocks"
               over: "photos: pi-2:/home, backup in the future alert cleared"
               action: >-
@@ -63,6 +66,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
+              evidence: "fault 7200 7200 BackupStaleLock/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
               summary: "photos: 2 stale locks stop the next backup or its clean-up. Run restic unlock"
               over: "photos: stale lock alert cleared"
               action: "`restic unlock` removes the locks of programs that do not run any more, and no others."
@@ -70,6 +74,7 @@ tests:
               runbook_url: /runbooks/BackupStaleLock
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: usb-disk}
             exp_annotations:
+              evidence: "fault 7200 7200 BackupStaleLock/warning/gjallarhorn-exporter/odin/usb-disk\ninterval 900"
               summary: "usb-disk: 1 interrupted zfs receive, the next replication may fail. Resume or abort it"
               over: "usb-disk: stale lock alert cleared"
               action: "Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy."
@@ -77,58 +82,6 @@ tests:
               runbook_url: /runbooks/BackupStaleLock
 
   # photos is full after two more weeks. weekly loses 800 GB with each backup and gets them back. new has no history.
-  - name: a disk that fills up, one with a weekly rhythm, and one that was full from the start
-    interval: 1h
-    input_series:
-      - {series: 'backup_free_bytes{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 536870912000-1073741824x400}
-      - {series: 'backup_free_bytes{job="gjallarhorn-exporter",instance="odin",target="weekly"}', values: 900x83 100x83 900x83 100x83}
-      - {series: 'backup_free_bytes{job="gjallarhorn-exporter",instance="odin",target="new"}', values: 1000-5x150}
-    alert_rule_test:
-      - {alertname: BackupSpaceLow, eval_time: 330h, exp_alerts: []}
-      - alertname: BackupSpaceLow
-        eval_time: 350h
-        exp_alerts:
-          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
-            exp_annotations:
-              summary: "photos: 150GiB left for backups, full within a week at this rate. Make room"
-              over: "photos: low backup space alert cleared"
-              action: "See what uses the space, then delete old backups with the tool that made them, or add a disk."
-              description: "The backups stop when the disk is full."
-              runbook_url: /runbooks/BackupSpaceLow
-
-  - name: a verification that failed, one that nobody runs any more, and one that is fine
-    interval: 1h
-    input_series:
-      - {series: 'backup_verify_failed_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x10 36000x10 stale}
-      - {series: 'backup_verified_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 3600x900}
-      - {series: 'backup_verified_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="archive"}', values: 3600+3600x900}
-    alert_rule_test:
-      - {alertname: BackupVerifyFailed, eval_time: 9h, exp_alerts: []}
-      - alertname: BackupVerifyFailed
-        eval_time: 12h
-        exp_alerts:
-          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
-            exp_annotations:
-              summary: "photos: verification FAILED, some backups may not be restorable. Read the log of its job"
-              over: "photos: failed verification alert cleared"
-              action: "Read the log of the verification. Make a new backup on another disk before you repair anything."
-              description: "The stored data is damaged, or the verification itself did not work."
-              runbook_url: /runbooks/BackupVerifyFailed
-      - {alertname: BackupVerifyFailed, eval_time: 25h, exp_alerts: []}
-      - {alertname: BackupVerifyOverdue, eval_time: 35d, exp_alerts: []}
-      - alertname: BackupVerifyOverdue
-        eval_time: 36d
-        exp_alerts:
-          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
-            exp_annotations:
-              summary: "photos: backups were last verified 35 days ago. Verify them again"
-              over: "photos: overdue verification alert cleared"
-              action: >-
-                Start the verification by hand: `gjallarhorn-exporter run --target photos --event verify -- COMMAND`. Then see why its
-                timer did not.
-              description: "Damaged backups look good until somebody reads them."
-              runbook_url: /runbooks/BackupVerifyOverdue
-
   - name: snapshots that cannot be read
     interval: 5m
     input_series:
@@ -141,6 +94,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
             exp_annotations:
+              evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
               summary: "photos: 1 snapshot cannot be read, the disk may be failing. Run restic check"
               over: "photos: damaged snapshots alert cleared"
               action: "`journalctl -u gjallarhorn-exporter | grep snapshot` on odin names them. Then `restic check`."
@@ -162,6 +116,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, kind: velero, location: namespace velero}
             exp_annotations:
+              evidence: "fault 10800 10800 BackupWatchedTwice/info/velero/namespace velero\ninterval 900"
               summary: "velero: 2 exporters report the same backups, so each alert is sent 2 times. Keep one"
               over: "velero: watched twice alert cleared"
               action: >-
@@ -195,21 +150,24 @@ tests:
         eval_time: 9h
         exp_alerts:
           - exp_labels: {severity: warning, asset: mail}
-            exp_annotations: &mail
-              summary: "mail: only 1 fresh copy (2 needed)"
-              over: "mail: missing copies alert cleared"
-              action: &action >-
-                See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.
-              description: &description >-
-                A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
-              runbook_url: &runbook /runbooks/BackupCopiesMissing
+            exp_annotations:
+              evidence: "fault 32400 32400 BackupCopiesMissing/warning/mail/\ninterval 900"
+              <<: &mail
+                summary: "mail: only 1 fresh copy (2 needed)"
+                over: "mail: missing copies alert cleared"
+                action: &action >-
+                  See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.
+                description: &description >-
+                  A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
+                runbook_url: &runbook /runbooks/BackupCopiesMissing
       - alertname: BackupCopiesMissing
         eval_time: 12h
         exp_alerts:
           - exp_labels: {severity: warning, asset: mail}
-            exp_annotations: *mail
+            exp_annotations: {evidence: "fault 43200 43200 BackupCopiesMissing/warning/mail/\ninterval 900", <<: *mail}
           - exp_labels: {severity: warning, asset: photos, place: offsite}
             exp_annotations:
+              evidence: "fault 43200 43200 BackupCopiesMissing/warning/photos/offsite\ninterval 900"
               summary: "photos: no fresh copy in another house (1 needed)"
               over: "photos: missing copies alert cleared"
               action: *action
@@ -219,4 +177,4 @@ tests:
         eval_time: 22h
         exp_alerts:
           - exp_labels: {severity: warning, asset: mail}
-            exp_annotations: *mail
+            exp_annotations: {evidence: "fault 79200 79200 BackupCopiesMissing/warning/mail/\ninterval 900", <<: *mail}

@@ -18,6 +18,7 @@ tests:
         exp_alerts:
           - exp_labels: {device: "/dev/mmcblk0p2", instance: "pi-2:9100", job: node, severity: critical}
             exp_annotations:
+              evidence: "fault 720 720 HostDiskFull/critical/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: only 1.5 GiB left on the system disk, programs fail when it is full. Delete files"
               <<: &host_disk_full
                 over: "pi-2: full disk alert cleared"
@@ -64,6 +65,7 @@ tests:
         exp_alerts:
           - exp_labels: {device: nvme1, instance: "loki:9633", job: smartctl, severity: warning}
             exp_annotations:
+              evidence: "fault 720 720 DiskFailing/warning/smartctl/loki:9633/nvme1\ninterval 60"
               summary: "loki: disk nvme1 reports that it is failing. Check its backup, then replace it"
               <<: &disk_failing
                 over: "loki: disk nvme1, failing disk alert cleared"
@@ -74,6 +76,7 @@ tests:
                 runbook_url: "/runbooks/DiskFailing"
           - exp_labels: {device: nvme2, instance: "thor:9633", job: smartctl, severity: warning}
             exp_annotations:
+              evidence: "fault 720 720 DiskFailing/warning/smartctl/thor:9633/nvme2\ninterval 60"
               summary: "thor: disk nvme2 reports that it is failing. Check its backup, then replace it"
               <<: &disk_failing_2
                 over: "thor: disk nvme2, failing disk alert cleared"
@@ -84,6 +87,7 @@ tests:
                 runbook_url: "/runbooks/DiskFailing"
           - exp_labels: {device: sdb, instance: "odin:9633", job: smartctl, severity: warning}
             exp_annotations:
+              evidence: "fault 720 720 DiskFailing/warning/smartctl/odin:9633/sdb\ninterval 60"
               summary: "odin: disk sdb reports that it is failing. Check its backup, then replace it"
               <<: &disk_failing_3
                 over: "odin: disk sdb, failing disk alert cleared"

@@ -21,6 +21,7 @@ tests:
         exp_alerts:
           - exp_labels: {app: cloud, namespace: web, severity: warning}
             exp_annotations:
+              evidence: "fault 1320 1320 AppDown/warning/web/cloud\ninterval 60"
               summary: "web/cloud: has been down for 15 min (ImagePullBackOff). Run kubectl -n web get pods"
               <<: &app_down
                 over: "web/cloud: app down alert cleared"
@@ -44,6 +45,7 @@ tests:
         exp_alerts:
           - exp_labels: {app: db, namespace: web, severity: warning}
             exp_annotations:
+              evidence: "fault 1200 1200 AppDown/warning/web/db\ninterval 60"
               summary: "web/db: has been down for 15 min. Run kubectl -n web get pods"
               <<: &app_down_2
                 over: "web/db: app down alert cleared"
@@ -54,6 +56,7 @@ tests:
                 runbook_url: "/runbooks/AppDown"
           - exp_labels: {app: speaker, namespace: kube-system, severity: warning}
             exp_annotations:
+              evidence: "fault 1200 1200 AppDown/warning/kube-system/speaker\ninterval 60"
               summary: "kube-system/speaker: has been down for 15 min. Run kubectl -n kube-system get pods"
               <<: &app_down_3
                 over: "kube-system/speaker: app down alert cleared"
@@ -89,6 +92,7 @@ tests:
         exp_alerts:
           - exp_labels: {app: cloud, namespace: web, severity: warning}
             exp_annotations:
+              evidence: "fault 960 960 AppUpdateFailed/warning/web/cloud\ninterval 60"
               summary: "web/cloud: the new version does not start, the old one still runs. Run kubectl -n web get pods"
               <<: &app_update_failed
                 over: "web/cloud: failed update alert cleared"
@@ -122,6 +126,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: odin, namespace: web, pod: db-0, severity: warning}
             exp_annotations:
+              evidence: "fault 420 420 AppOutOfMemory/warning/web/db-0\ninterval 60"
               summary: "web/db-0: was killed, it needs more memory than its limit. Raise the limit"
               <<: &app_out_of_memory
                 over: "web/db-0: out of memory alert cleared"
@@ -132,6 +137,7 @@ tests:
                 runbook_url: "/runbooks/AppOutOfMemory"
           - exp_labels: {instance: pi-2, namespace: web, pod: cloud-7d9c5b8f6b-x2x4v, severity: warning}
             exp_annotations:
+              evidence: "fault 420 420 AppOutOfMemory/warning/web/cloud-7d9c5b8f6b-x2x4v\ninterval 60"
               summary: "web/cloud: was killed, it needs more memory than its limit. Raise the limit"
               <<: &app_out_of_memory_2
                 over: "web/cloud: out of memory alert cleared"
@@ -165,6 +171,7 @@ tests:
         exp_alerts:
           - exp_labels: {namespace: web, persistentvolumeclaim: data-db-0, severity: warning}
             exp_annotations:
+              evidence: "fault 360 360 VolumeFull/warning/web/data-db-0\ninterval 60"
               summary: "web/data-db-0: volume is almost full (3% left), its app stops next. Make it larger"
               <<: &volume_full
                 over: "web/data-db-0: full volume alert cleared"

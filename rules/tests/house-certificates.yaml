@@ -23,6 +23,7 @@ tests:
         exp_alerts:
           - exp_labels: {exported_namespace: web, name: cloud-tls, namespace: cert-manager, severity: warning}
             exp_annotations:
+              evidence: "fault 180000 180000 CertificateNotRenewed/warning/web/cert-manager/cloud-tls\ninterval 3600"
               summary: "web/cloud-tls: certificate is not renewed, expires in 20 days. Run kubectl get challenges -A"
               <<: &certificate_not_renewed
                 over: "web/cloud-tls: certificate alert cleared"
@@ -36,6 +37,7 @@ tests:
                   /runbooks/CertificateNotRenewed
           - exp_labels: {exported_namespace: web, name: new-tls, namespace: cert-manager, severity: warning}
             exp_annotations:
+              evidence: "fault 180000 180000 CertificateNotRenewed/warning/web/cert-manager/new-tls\ninterval 3600"
               summary: >-
                 web/new-tls: certificate was not issued, browsers refuse the website. Run kubectl get
                 challenges -A
@@ -51,6 +53,7 @@ tests:
                   /runbooks/CertificateNotRenewed
           - exp_labels: {name: old-tls, namespace: web, severity: warning}
             exp_annotations:
+              evidence: "fault 180000 180000 CertificateNotRenewed/warning//web/old-tls\ninterval 3600"
               summary: "web/old-tls: certificate expired, browsers refuse it. Run kubectl get challenges -A"
               <<: &certificate_not_renewed_3
                 over: "web/old-tls: certificate alert cleared"

@@ -19,6 +19,7 @@ tests:
         exp_alerts:
           - exp_labels: {device: sda, instance: "odin:9633", job: smartctl, severity: warning}
             exp_annotations:
+              evidence: "fault 122400 122400 DiskBadSectors/warning/smartctl/odin:9633/sda\ninterval 600"
               summary: "odin: disk sda has 16 unreadable sectors, more than yesterday. Plan a new disk"
               <<: &disk_bad_sectors
                 over: "odin: disk sda, new bad sectors alert cleared"

@@ -20,6 +20,7 @@ tests:
         exp_alerts:
           - exp_labels: {exported_namespace: flux-system, name: apps, severity: warning}
             exp_annotations:
+              evidence: "fault 2100 2100 FluxStuck/warning/flux-system/apps\ninterval 60"
               summary: "flux-system/apps: Flux cannot apply it, changes in Git have no effect. Run flux get all -A"
               <<: &flux_stuck
                 over: "flux-system/apps: Flux alert cleared"
@@ -28,6 +29,7 @@ tests:
                 runbook_url: "/runbooks/FluxStuck"
           - exp_labels: {exported_namespace: media, name: jellyfin, severity: warning}
             exp_annotations:
+              evidence: "fault 2100 2100 FluxStuck/warning/media/jellyfin\ninterval 60"
               summary: "media/jellyfin: Flux cannot apply it, changes in Git have no effect. Run flux get all -A"
               <<: &flux_stuck_2
                 over: "media/jellyfin: Flux alert cleared"
@@ -49,6 +51,7 @@ tests:
         exp_alerts:
           - exp_labels: {name: nextcloud, severity: warning}
             exp_annotations:
+              evidence: "fault 3900 3900 ArgoAppStuck/warning/nextcloud\ninterval 60"
               summary: "nextcloud: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get nextcloud"
               <<: &argo_app_stuck
                 over: "nextcloud: Argo CD alert cleared"
@@ -69,6 +72,7 @@ tests:
         exp_alerts:
           - exp_labels: {exported_namespace: web, name: db-password, namespace: kube-system, severity: warning}
             exp_annotations:
+              evidence: "fault 1020 1020 SealedSecretFailed/warning/web/kube-system/db-password\ninterval 60"
               summary: "web/db-password: this cluster cannot decrypt the secret. Encrypt it again with kubeseal"
               <<: &sealed_secret_failed
                 over: "web/db-password: sealed secret alert cleared"

@@ -17,6 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "odin:9100", job: node, severity: critical}
             exp_annotations:
+              evidence: "fault 720 720 EccUncorrected/critical/node/odin:9100\ninterval 60"
               summary: "odin: memory returned wrong data, files may get damaged. Shut down and replace the module"
               <<: &ecc_uncorrected
                 over: "odin: memory error alert cleared"
@@ -41,6 +42,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "odin:9100", job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 66000 66000 EccCorrected/warning/node/odin:9100\ninterval 60"
               summary: "odin: 891 memory errors corrected within a day, a module starts to fail. Reseat it"
               <<: &ecc_corrected
                 over: "odin: corrected memory errors alert cleared"
@@ -70,6 +72,7 @@ tests:
         exp_alerts:
           - exp_labels: {chip: nvme_nvme0, instance: "odin:9100", job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 1020 1020 HostTooHot/warning/node/odin:9100/nvme_nvme0\ninterval 60"
               summary: "odin: nvme0 at 82 °C, close to its limit. Check fans and dust"
               <<: &host_too_hot
                 over: "odin: nvme0 temperature alert cleared"
@@ -94,6 +97,7 @@ tests:
         exp_alerts:
           - exp_labels: {device: eth0, instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 4800 4800 HostLinkSlow/warning/node/pi-2:9100/eth0\ninterval 60"
               summary: "pi-2: eth0 runs at 100 instead of 1000 Mbit/s. Replace the cable"
               <<: &host_link_slow
                 over: "pi-2: eth0, slow network alert cleared"

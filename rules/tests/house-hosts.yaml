@@ -22,6 +22,7 @@ tests:
         exp_alerts:
           - exp_labels: {device: "/dev/mmcblk0p2", instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 3900 3900 HostDiskFilling/warning/node/pi-2:9100//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: mmcblk0p2 is more than 90% full, 2.7 GiB left. See what is large with du"
               <<: &host_disk_filling
                 over: "pi-2: mmcblk0p2, disk space alert cleared"
@@ -50,6 +51,7 @@ tests:
         exp_alerts:
           - exp_labels: {device: "/dev/mmcblk0p2", instance: pi-2, job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 2100 2100 HostInodesLow/warning/node/pi-2//dev/mmcblk0p2\ninterval 60"
               summary: "pi-2: mmcblk0p2 has too many files (2% of inodes left), soon no new ones. Delete old ones"
               <<: &host_inodes_low
                 over: "pi-2: mmcblk0p2, too many files alert cleared"
@@ -78,6 +80,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: pi-2, job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 2100 2100 HostRebootLoop/warning/node/pi-2\ninterval 60"
               summary: "pi-2: rebooted 3 times within an hour. Check its power supply, then its log"
               <<: &host_reboot_loop
                 over: "pi-2: repeated reboots alert cleared"
@@ -111,6 +114,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: loki, job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 960 960 HostMemoryLow/warning/node/loki\ninterval 60"
               summary: "loki: only 2% of memory left, the kernel kills programs next. Run top -o %MEM"
               <<: &host_memory_low
                 over: "loki: low memory alert cleared"
@@ -119,6 +123,7 @@ tests:
                 runbook_url: "/runbooks/HostMemoryLow"
           - exp_labels: {instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 960 960 HostMemoryLow/warning/node/pi-2:9100\ninterval 60"
               summary: "pi-2: only 2% of memory left, the kernel kills programs next. Run top -o %MEM"
               <<: &host_memory_low_2
                 over: "pi-2: low memory alert cleared"
@@ -140,6 +145,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: pi-2, job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 780 780 HostOutOfMemory/warning/node/pi-2\ninterval 60"
               summary: "pi-2: out of memory, the kernel killed 2 programs. Run journalctl -k -g 'killed process'"
               <<: &host_out_of_memory
                 over: "pi-2: out of memory alert cleared"
@@ -167,6 +173,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
+              evidence: "fault 1800 1800 HostClockNotSynced/warning/node/pi-2:9100\ninterval 60"
               summary: "pi-2: clock is not synchronised, logins and certificates fail when it is wrong. Run timedatectl"
               <<: &host_clock_not_synced
                 over: "pi-2: clock alert cleared"
@@ -192,6 +199,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "odin:9100", job: node, name: nfs-server.service, severity: warning}
             exp_annotations:
+              evidence: "fault 960 960 HostUnitFailed/warning/node/odin:9100/nfs-server.service\ninterval 60"
               summary: "odin: nfs-server.service failed and does not run. See systemctl status nfs-server.service"
               <<: &host_unit_failed
                 over: "odin: nfs-server.service, failed unit alert cleared"

@@ -23,6 +23,7 @@ tests:
         exp_alerts:
           - exp_labels: {cronjob: dump, namespace: web, severity: warning}
             exp_annotations:
+              evidence: "fault 118800 118800 CronJobFailing/warning/web/dump\ninterval 600"
               summary: "web/dump: last success 31 h ago. Run kubectl -n web get jobs"
               <<: &cron_job_failing
                 over: "web/dump: failing job alert cleared"
@@ -31,6 +32,7 @@ tests:
                 runbook_url: "/runbooks/CronJobFailing"
           - exp_labels: {cronjob: new, namespace: web, severity: warning}
             exp_annotations:
+              evidence: "fault 118800 118800 CronJobFailing/warning/web/new\ninterval 600"
               summary: "web/new: has never succeeded. Run kubectl -n web get jobs"
               <<: &cron_job_failing_2
                 over: "web/new: failing job alert cleared"
@@ -42,5 +44,6 @@ tests:
         exp_alerts:
           - exp_labels: {cronjob: new, namespace: web, severity: warning}
             exp_annotations:
+              evidence: "fault 183600 183600 CronJobFailing/warning/web/new\ninterval 600"
               summary: "web/new: has never succeeded. Run kubectl -n web get jobs"
               <<: *cron_job_failing_2

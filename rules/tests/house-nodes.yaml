@@ -20,6 +20,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: pi-3, severity: warning}
             exp_annotations:
+              evidence: "fault 1020 1020 KubeNodeDown/warning/pi-3\ninterval 60"
               summary: "pi-3: Kubernetes has lost this node, its pods do not run. Check power and network"
               <<: &kube_node_down
                 over: "pi-3: lost node alert cleared"
@@ -41,6 +42,7 @@ tests:
         exp_alerts:
           - exp_labels: {condition: DiskPressure, instance: odin, severity: warning}
             exp_annotations:
+              evidence: "fault 1080 1080 KubeNodeEvicting/warning/odin/DiskPressure\ninterval 60"
               summary: "odin: Kubernetes stops pods on this node, because its disk is full. Delete files"
               <<: &kube_node_evicting
                 over: "odin: full disk, stopped pods alert cleared"
@@ -53,6 +55,7 @@ tests:
                 runbook_url: "/runbooks/KubeNodeEvicting"
           - exp_labels: {condition: MemoryPressure, instance: pi-2, severity: warning}
             exp_annotations:
+              evidence: "fault 1080 1080 KubeNodeEvicting/warning/pi-2/MemoryPressure\ninterval 60"
               summary: "pi-2: Kubernetes stops pods on this node, because its memory is full. Move an app away"
               <<: &kube_node_evicting_2
                 over: "pi-2: full memory, stopped pods alert cleared"
@@ -76,6 +79,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
+              evidence: "fault 900 900 ClusterDnsFailing/warning/\ninterval 60"
               summary: >-
                 cluster: 33% of DNS queries fail, apps lose their connections. Check the DNS server of
                 your network

@@ -16,6 +16,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: minio, severity: warning}
             exp_annotations:
+              evidence: "fault 1860 1860 MinioFull/warning/minio\ninterval 60"
               summary: "minio: MinIO is almost full (4% left), backups fail next. Delete old ones"
               <<: &minio_full
                 over: "minio: full MinIO alert cleared"
@@ -30,6 +31,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: minio, severity: warning}
             exp_annotations:
+              evidence: "fault 720 720 MinioDriveOffline/warning/minio\ninterval 60"
               summary: "minio: MinIO has lost 1 drive, backups may become unreadable. Run mc admin info"
               <<: &minio_drive_offline
                 over: "minio: MinIO drive alert cleared"
@@ -50,5 +52,6 @@ tests:
         exp_alerts:
           - exp_labels: {job: minio, severity: warning}
             exp_annotations:
+              evidence: "fault 720 720 MinioDriveOffline/warning/minio\ninterval 60"
               summary: "minio: MinIO has lost 2 drives, backups may become unreadable. Run mc admin info"
               <<: *minio_drive_offline

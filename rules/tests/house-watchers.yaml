@@ -17,6 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "pi-1:9090", job: prometheus, severity: warning}
             exp_annotations:
+              evidence: "fault 1320 1320 ConfigRejected/warning/prometheus/pi-1:9090\ninterval 60"
               summary: "pi-1: prometheus rejected its new configuration, the old one is in use. Read its log"
               <<: &config_rejected
                 over: "pi-1: prometheus, rejected configuration alert cleared"
@@ -27,6 +28,7 @@ tests:
                 runbook_url: "/runbooks/ConfigRejected"
           - exp_labels: {instance: "pi-1:9093", job: alertmanager, severity: warning}
             exp_annotations:
+              evidence: "fault 1320 1320 ConfigRejected/warning/alertmanager/pi-1:9093\ninterval 60"
               summary: "pi-1: alertmanager rejected its new configuration, the old one is in use. Read its log"
               <<: &config_rejected_2
                 over: "pi-1: alertmanager, rejected configuration alert cleared"
@@ -55,11 +57,12 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "odin:9633", job: smartctl, severity: warning}
             exp_annotations:
+              evidence: "fault 1320 1320 ScrapeFailing/warning/smartctl/odin:9633\ninterval 60"
               summary: "odin: smartctl does not respond to Prometheus, its alerts cannot fire. Is it running?"
               <<: &scrape_failing
                 over: "odin: smartctl, failing scrape alert cleared"
                 action: >-
                   The targets page of Prometheus (`/targets`) has the error. Start the exporter, or
                   remove the target from `prometheus.yml`.
-                description: "Prometheus has had no metrics from this target for 15 minutes."
+                description: "Prometheus has had no metrics from this target for 15 min."
                 runbook_url: "/runbooks/ScrapeFailing"

@@ -19,6 +19,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: e, instance: "pi-2:19134", device: mmcblk0p2}
             exp_annotations:
+              evidence: "fault 900 900 DiskErrors/warning/e/pi-2:19134/mmcblk0p2\ninterval 30"
               summary: "pi-2: disk mmcblk0p2 has errors, it may be read-only now. Save its data and replace it"
               over: "pi-2: disk mmcblk0p2, errors alert cleared"
               action: >-
@@ -35,6 +36,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: e, instance: odin}
             exp_annotations:
+              evidence: "fault 3600 3600 EccNotReported/warning/e/odin\ninterval 30"
               summary: "odin: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver"
               over: "odin: memory driver alert cleared"
               action: >-
@@ -68,23 +70,26 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {severity: critical, ups: rack}
-            exp_annotations: &rack
-              summary: "rack: power cut, the battery lasts 26 min. Shut down what can wait"
-              over: "rack: power cut alert cleared"
-              <<: &mains
-                action: >-
-                  Look whether the whole house is without power or only a fuse is out. If it lasts, shut down servers with disks
-                  before the battery is empty: `systemctl poweroff`.
-                description: >-
-                  The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
-                runbook_url: /runbooks/MainsLost
+            exp_annotations:
+              evidence: "fault 180 180 MainsLost/critical/rack\ninterval 30"
+              <<: &rack
+                summary: "rack: power cut, the battery lasts 26 min. Shut down what can wait"
+                over: "rack: power cut alert cleared"
+                <<: &mains
+                  action: >-
+                    Look whether the whole house is without power or only a fuse is out. If it lasts, shut down servers with disks
+                    before the battery is empty: `systemctl poweroff`.
+                  description: >-
+                    The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
+                  runbook_url: /runbooks/MainsLost
       - alertname: MainsLost
         eval_time: 20m
         exp_alerts:
           - exp_labels: {severity: critical, ups: rack}
-            exp_annotations: *rack
+            exp_annotations: {evidence: "fault 1200 1200 MainsLost/critical/rack\ninterval 30", <<: *rack}
           - exp_labels: {severity: critical, ups: cellar}
             exp_annotations:
+              evidence: "fault 1200 1200 MainsLost/critical/cellar\ninterval 30"
               <<: *mains
               summary: "cellar: power cut, running on battery. Shut down what can wait"
               over: "cellar: power cut alert cleared"
@@ -94,6 +99,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, ups: rack}
             exp_annotations:
+              evidence: "fault 930 930 UpsBatteryLow/critical/rack\ninterval 30"
               summary: "rack: battery nearly empty, everything on it stops within minutes. Shut down now"
               over: "rack: low battery alert cleared"
               action: "Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`."
@@ -105,6 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: e, instance: odin, ups: desk}
             exp_annotations:
+              evidence: "fault 930 930 UpsSilent/warning/e/odin/desk\ninterval 30"
               summary: "desk: UPS cannot be read, a power cut would go unnoticed. Check its USB cable"
               over: "desk: silent UPS alert cleared"
               action: >-
@@ -125,6 +132,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, ups: rack}
             exp_annotations:
+              evidence: "fault 3600 3600 UpsBatteryOld/warning/rack\ninterval 30"
               summary: "rack: battery is worn out, the next power cut stops everything. Order a new one"
               over: "rack: worn battery alert cleared"
               action: >-
@@ -162,6 +170,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
+              evidence: "fault 600 600 GatewayDown/warning/\ninterval 30"
               summary: "home: the router does not answer, nothing gets in or out. Restart it"
               over: "home: router alert cleared"
               action: >-
@@ -173,6 +182,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
+              evidence: "fault 1800 1800 InternetDown/warning/\ninterval 30"
               summary: "home: no internet, nothing outside of the house answers. Check the modem, then call the provider"
               over: "home: internet alert cleared"
               action: >-
@@ -185,6 +195,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
+              evidence: "fault 3000 3000 DnsDown/warning/\ninterval 30"
               summary: "home: names are not resolved, the internet itself works. Restart the DNS server (router, Pi-hole)"
               over: "home: DNS alert cleared"
               action: >-
@@ -196,14 +207,16 @@ tests:
         eval_time: 75m
         exp_alerts:
           - exp_labels: {severity: warning, target: cloud.example.org}
-            exp_annotations: &website
-              summary: "cloud.example.org: website does not work, internet and DNS do. Check its pod and the ingress"
-              over: "cloud.example.org: website alert cleared"
-              action: >-
-                See how it fails: `curl -vk https://cloud.example.org`. An error 502 or 503 comes from the ingress: its pod does not
-                run.
-              description: It does not answer, or answers with an error.
-              runbook_url: /runbooks/WebsiteDown
+            exp_annotations:
+              evidence: "fault 4500 4500 WebsiteDown/warning/cloud.example.org\ninterval 30"
+              <<: &website
+                summary: "cloud.example.org: website does not work, internet and DNS do. Check its pod and the ingress"
+                over: "cloud.example.org: website alert cleared"
+                action: >-
+                  See how it fails: `curl -vk https://cloud.example.org`. An error 502 or 503 comes from the ingress: its pod does not
+                  run.
+                description: It does not answer, or answers with an error.
+                runbook_url: /runbooks/WebsiteDown
       - {alertname: GatewayDown, eval_time: 30m, exp_alerts: []}
       - {alertname: InternetDown, eval_time: 10m, exp_alerts: []}
       - {alertname: DnsDown, eval_time: 30m, exp_alerts: []}
@@ -221,7 +234,7 @@ tests:
       - {alertname: GatewayDown, eval_time: 1h, exp_alerts: []}
       - alertname: WebsiteDown
         eval_time: 1h
-        exp_alerts: [{exp_labels: {severity: warning, target: cloud.example.org}, exp_annotations: *website}]
+        exp_alerts: [{exp_labels: {severity: warning, target: cloud.example.org}, exp_annotations: {evidence: "fault 3600 3600 WebsiteDown/warning/cloud.example.org\ninterval 30", <<: *website}}]
 
   # That of `short` is valid for six days and was just replaced. That of `old` was replaced by an expired one.
   - name: a certificate is reported if it was not renewed
@@ -239,6 +252,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, target: cloud}
             exp_annotations:
+              evidence: "fault 4500 4500 WebsiteCertExpiring/warning/cloud\ninterval 30"
               summary: "cloud: certificate ends in 6 days, then browsers refuse it. Renew it"
               over: "cloud: certificate alert cleared"
               <<: &certificate
@@ -248,11 +262,13 @@ tests:
                 runbook_url: /runbooks/WebsiteCertExpiring
           - exp_labels: {severity: warning, target: mail}
             exp_annotations:
+              evidence: "fault 4500 4500 WebsiteCertExpiring/warning/mail\ninterval 30"
               summary: "mail: certificate ends in less than 2 days, then browsers refuse it. Renew it"
               over: "mail: certificate alert cleared"
               <<: *certificate
           - exp_labels: {severity: warning, target: old}
             exp_annotations:
+              evidence: "fault 4500 4500 WebsiteCertExpiring/warning/old\ninterval 30"
               summary: "old: certificate has expired, browsers refuse the website. Renew it"
               over: "old: certificate alert cleared"
               <<: *certificate

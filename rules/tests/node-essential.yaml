@@ -25,6 +25,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, check: swap_off}
             exp_annotations:
+              evidence: "fault 120 120 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15"
               summary: "odrerir: swap is on again (zram0, brought back by rpi-swap)"
               <<: &swap
                 over: "odrerir: swap alert cleared"
@@ -56,13 +57,14 @@ tests:
         exp_alerts:
           - exp_labels: &odrerir {severity: warning, job: gjallarhorn-exporter, instance: odrerir, check: swap_off}
             exp_annotations:
+              evidence: "fault 120 120 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15"
               summary: "odrerir: swap is on (zram0 and 1 more, brought back by zram-generator)"
               <<: *swap
       - alertname: NodeSwapOn
         eval_time: 8m
         exp_alerts:
           - exp_labels: *odrerir
-            exp_annotations: {summary: "odrerir: swap is on (/var/swap, cause unknown)", <<: *swap}
+            exp_annotations: {evidence: "fault 480 480 NodeSwapOn/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: swap is on (/var/swap, cause unknown)", <<: *swap}
 
   - name: three ways in which names disagree
     interval: 1m
@@ -86,6 +88,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: e, instance: odrerir}
             exp_annotations:
+              evidence: "fault 900 900 NodeHostnameMismatch/warning/e/odrerir\ninterval 15"
               summary: 'odrerir: node is called "Odrerir" in the cluster and "odrerir" on the host. Rename one'
               over: "odrerir: hostname alert cleared"
               <<: &names
@@ -98,16 +101,19 @@ tests:
                 runbook_url: /runbooks/NodeHostnameMismatch
           - exp_labels: {severity: warning, job: e, instance: pi-2}
             exp_annotations:
+              evidence: "fault 900 900 NodeHostnameMismatch/warning/e/pi-2\ninterval 15"
               summary: 'pi-2: hostname "pi-2" becomes "pi-02" after a reboot. Fix /etc/hostname'
               over: "pi-2: hostname alert cleared"
               <<: *names
           - exp_labels: {severity: warning, job: e, instance: pi-3}
             exp_annotations:
+              evidence: "fault 900 900 NodeHostnameMismatch/warning/e/pi-3\ninterval 15"
               summary: 'pi-3: hostname "My_Pi" is not a valid Kubernetes node name. Rename the host'
               over: "pi-3: hostname alert cleared"
               <<: *names
           - exp_labels: {severity: warning, job: e, instance: pi-4}
             exp_annotations:
+              evidence: "fault 900 900 NodeHostnameMismatch/warning/e/pi-4\ninterval 15"
               summary: "pi-4: hostname and node name differ. Run gjallarhorn-exporter explain node"
               over: "pi-4: hostname alert cleared"
               <<: *names

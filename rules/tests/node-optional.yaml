@@ -21,6 +21,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odrerir, check: swap_stays_off}
             exp_annotations:
+              evidence: "fault 4200 4200 NodeSwapWillReturn/info/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: swap will be on again after a reboot (turned on by dphys-swapfile). Disable it first"
               over: "odrerir: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
@@ -28,6 +29,7 @@ tests:
               runbook_url: /runbooks/NodeSwapWillReturn
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: pi-3, check: swap_stays_off}
             exp_annotations:
+              evidence: "fault 4200 4200 NodeSwapWillReturn/info/gjallarhorn-exporter/pi-3\ninterval 60"
               summary: "pi-3: swap will be on again after a reboot. Disable it first"
               over: "pi-3: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
@@ -38,6 +40,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: pi-3, check: swap_stays_off}
             exp_annotations:
+              evidence: "fault 15000 15000 NodeSwapWillReturn/info/gjallarhorn-exporter/pi-3\ninterval 60"
               summary: "pi-3: swap will be on again after a reboot. Disable it first"
               over: "pi-3: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
@@ -66,6 +69,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, machine_id_hash: "3f2a"}
             exp_annotations:
+              evidence: "fault 960 960 NodeMachineIdDuplicate/warning/3f2a\ninterval 60"
               summary: "pi-2+pi-3: 2 hosts have the same machine-id. Give each its own"
               over: "machine-id: 3f2a, duplicate alert cleared"
               action: >-
@@ -95,6 +99,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, check: cgroup_memory}
             exp_annotations:
+              evidence: "fault 960 960 NodeNotConform/warning/gjallarhorn-exporter/pi-2/cgroup_memory\ninterval 60"
               summary: "pi-2: memory cgroup is off, memory limits of pods have no effect. Add cgroup_enable=memory"
               over: "pi-2: cgroup memory alert cleared"
               action: "Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot."
@@ -103,6 +108,7 @@ tests:
               runbook_url: /runbooks/NodeNotConform
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-4, check: kernel_64bit}
             exp_annotations:
+              evidence: "fault 960 960 NodeNotConform/warning/gjallarhorn-exporter/pi-4/kernel_64bit\ninterval 60"
               summary: "pi-4: kernel is 32-bit, 64-bit images do not run. Set arm_64bit=1"
               over: "pi-4: kernel 64bit alert cleared"
               action: >-
@@ -113,6 +119,7 @@ tests:
               runbook_url: /runbooks/NodeNotConform
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-3, check: page_size_expected}
             exp_annotations:
+              evidence: "fault 960 960 NodeNotConform/warning/gjallarhorn-exporter/pi-3/page_size_expected\ninterval 60"
               summary: "pi-3: kernel has an unexpected page size, some images crash. Check kernel= in config.txt"
               over: "pi-3: page size expected alert cleared"
               action: >-

@@ -23,6 +23,7 @@ tests:
         exp_alerts:
           - exp_labels: &ui {severity: warning, job: gjallarhorn-exporter, instance: pi-ui, condition: under_voltage}
             exp_annotations:
+              evidence: "fault 180 180 PiUnderVoltage/warning/gjallarhorn-exporter/pi-ui\ninterval 15"
               summary: "pi-ui: power supply too weak: 3 voltage drops in 10 min. Check cable and charger"
               <<: &supply
                 over: "pi-ui: power supply alert cleared"
@@ -37,7 +38,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: *ui
-            exp_annotations: {summary: "pi-ui: power supply too weak: 1 voltage drop in 10 min. Check cable and charger", <<: *supply}
+            exp_annotations: {evidence: "fault 120 120 PiUnderVoltage/warning/gjallarhorn-exporter/pi-ui\ninterval 15", summary: "pi-ui: power supply too weak: 1 voltage drop in 10 min. Check cable and charger", <<: *supply}
       - {alertname: PiUnderVoltage, eval_time: 18m30s, exp_alerts: []}
 
   - name: a supply that never comes back up counts no new drop and is told all the same
@@ -53,6 +54,7 @@ tests:
         exp_alerts:
           - exp_labels: *ui
             exp_annotations:
+              evidence: "fault 300 300 PiUnderVoltage/warning/gjallarhorn-exporter/pi-ui\ninterval 15"
               summary: "pi-ui: power supply too weak: below 4.63 V the whole time. Check cable and charger"
               <<: *supply
 
@@ -94,6 +96,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir}
             exp_annotations:
+              evidence: "fault 165 165 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15"
               summary: "odrerir: CPU at 1.0 of 2.4 GHz, 82 °C. Fan is not spinning"
               <<: &throttled
                 over: "odrerir: CPU throttling alert cleared"
@@ -122,17 +125,17 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: &odrerir {severity: warning, job: gjallarhorn-exporter, instance: odrerir}
-            exp_annotations: {summary: "odrerir: CPU throttled, 81 °C. Add a fan or improve airflow", <<: *throttled}
+            exp_annotations: {evidence: "fault 120 120 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: CPU throttled, 81 °C. Add a fan or improve airflow", <<: *throttled}
       - alertname: PiThrottled
         eval_time: 4m
         exp_alerts:
           - exp_labels: *odrerir
-            exp_annotations: {summary: "odrerir: CPU throttled, 81 °C. Clean the fan and vents", <<: *throttled}
+            exp_annotations: {evidence: "fault 240 240 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: CPU throttled, 81 °C. Clean the fan and vents", <<: *throttled}
       - alertname: PiThrottled
         eval_time: 8m
         exp_alerts:
           - exp_labels: *odrerir
-            exp_annotations: {summary: "odrerir: CPU throttled, 52 °C. Check its power supply", <<: *throttled}
+            exp_annotations: {evidence: "fault 480 480 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: CPU throttled, 52 °C. Check its power supply", <<: *throttled}
 
   - name: too hot is one degree below the limit, 84 where none is told, 80 where the firmware cannot be asked
     interval: 15s
@@ -163,6 +166,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: mainline}
             exp_annotations:
+              evidence: "fault 105 105 PiTooHot/warning/gjallarhorn-exporter/mainline\ninterval 15"
               summary: "mainline: CPU at 80 °C, throttled to protect itself. Add a fan or improve airflow"
               over: "mainline: CPU temperature alert cleared"
               <<: &hot
@@ -175,11 +179,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: mainline}
             exp_annotations:
+              evidence: "fault 150 150 PiTooHot/warning/gjallarhorn-exporter/mainline\ninterval 15"
               summary: "mainline: CPU at 80 °C, throttled to protect itself. Add a fan or improve airflow"
               over: "mainline: CPU temperature alert cleared"
               <<: *hot
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: own-limit}
             exp_annotations:
+              evidence: "fault 150 150 PiTooHot/warning/gjallarhorn-exporter/own-limit\ninterval 15"
               summary: "own-limit: CPU at 84 °C, throttled to protect itself. Fan is not spinning"
               over: "own-limit: CPU temperature alert cleared"
               <<: *hot

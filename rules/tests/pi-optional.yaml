@@ -25,6 +25,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: pi-ui, condition: under_voltage}
             exp_annotations:
+              evidence: "fault 360 360 PiUnderVoltageSinceBoot/info/gjallarhorn-exporter/pi-ui\ninterval 60"
               summary: "pi-ui: voltage dropped at least once since boot, before the exporter started. Check the cable"
               over: "pi-ui: voltage drop at boot alert cleared"
               action: "Check the cable first, then the power supply, then USB disks."
@@ -58,6 +59,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir}
             exp_annotations:
+              evidence: "fault 360 360 PiClockBelowRequested/warning/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: CPU runs at 41 % of the clock speed that Linux asked for. Check heat and power"
               over: "odrerir: CPU clock alert cleared"
               action: >-
@@ -66,6 +68,7 @@ tests:
               runbook_url: /runbooks/PiClockBelowRequested
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2}
             exp_annotations:
+              evidence: "fault 360 360 PiClockBelowRequested/warning/gjallarhorn-exporter/pi-2\ninterval 60"
               summary: "pi-2: CPU runs at 25 % of the clock speed that Linux asked for. Check heat and power"
               over: "pi-2: CPU clock alert cleared"
               action: >-
@@ -77,6 +80,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2}
             exp_annotations:
+              evidence: "fault 1500 1500 PiClockBelowRequested/warning/gjallarhorn-exporter/pi-2\ninterval 60"
               summary: "pi-2: CPU runs at 25 % of the clock speed that Linux asked for. Check heat and power"
               over: "pi-2: CPU clock alert cleared"
               action: >-
@@ -100,6 +104,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir}
             exp_annotations:
+              evidence: "fault 660 660 PiHot/warning/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: CPU at 77 °C for 10 min, throttles from 80 °C. Check fan and dust"
               over: "odrerir: warm CPU alert cleared"
               action: "Clean the fan and vents, and check that the fan spins."
@@ -121,6 +126,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: pi-3, condition: soft_temperature_limit}
             exp_annotations:
+              evidence: "fault 960 960 PiSoftTempLimit/info/gjallarhorn-exporter/pi-3\ninterval 60"
               summary: "pi-3: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the board"
               over: "pi-3: soft temperature limit alert cleared"
               action: "Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot."
@@ -148,6 +154,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, fan: pwmfan}
             exp_annotations:
+              evidence: "fault 360 360 PiFanStalled/warning/gjallarhorn-exporter/odrerir/pwmfan\ninterval 60"
               summary: "odrerir: fan pwmfan is not spinning and the CPU gets warmer. Check its plug"
               over: "odrerir: fan pwmfan, not spinning alert cleared"
               action: "Look at the fan. If it does not spin, check its plug and whether something blocks it."
@@ -159,13 +166,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir}
             exp_annotations:
+              evidence: "fault 1800 1800 PiFanGone/warning/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: fan was not detected at boot, nothing cools this board. Check its plug, then reboot"
               over: "odrerir: missing fan alert cleared"
               action: "Push the plug in until it clicks, then reboot: the fan is only detected at boot."
               description: "This board had a fan within the last day and has now booted without it."
               runbook_url: /runbooks/PiFanGone
 
-  - name: less than 4.8 V for ten minutes, and a dip of one
+  - name: less than 4.8 V for 10 min, and a dip of one
     interval: 1m
     input_series:
       - series: rpi_supply_volts{job="gjallarhorn-exporter",instance="odrerir"}
@@ -179,11 +187,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir}
             exp_annotations:
+              evidence: "fault 1320 1320 PiSupplyLow/warning/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: power supply at 4.75 V, the CPU slows down at 4.63 V. Check the cable"
               over: "odrerir: low supply voltage alert cleared"
               action: "Use a shorter cable, or give the USB disks their own power supply."
               description: >-
-                The board has had less than 4.8 V for ten minutes, 5 V is normal. Some boards already slow down at 4.75 V.
+                The board has had less than 4.8 V for 10 min, 5 V is normal. Some boards already slow down at 4.75 V.
               runbook_url: /runbooks/PiSupplyLow
       - {alertname: PiSupplyLow, eval_time: 50m, exp_alerts: []}
 
@@ -201,6 +210,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odrerir}
             exp_annotations:
+              evidence: "fault 4200 4200 PiPsuWeak/info/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: power supply gives 3 A instead of 5 A, USB is limited to 600 mA. Use the 27 W supply"
               over: "odrerir: weak charger alert cleared"
               action: >-
@@ -236,6 +246,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cause: over_temperature}
             exp_annotations:
+              evidence: "fault 600 600 PiResetByPower/warning/gjallarhorn-exporter/pi-2/over_temperature\ninterval 60"
               summary: "pi-2: reset by over-temperature. Check fan and dust"
               over: "pi-2: reset alert cleared"
               action: "Check fan, dust and airflow."
@@ -243,6 +254,7 @@ tests:
               runbook_url: /runbooks/PiResetByPower
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, cause: under_voltage}
             exp_annotations:
+              evidence: "fault 600 600 PiResetByPower/warning/gjallarhorn-exporter/odrerir/under_voltage\ninterval 60"
               summary: "odrerir: reset by under-voltage. Check cable and power supply"
               over: "odrerir: reset alert cleared"
               action: "Check the cable first, then the power supply, then USB disks."
@@ -266,6 +278,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odrerir}
             exp_annotations:
+              evidence: "fault 4200 4200 PiRtcCellLow/info/gjallarhorn-exporter/odrerir\ninterval 60"
               summary: "odrerir: clock battery at 2.3 V, the time is lost without power. Replace it"
               over: "odrerir: clock battery alert cleared"
               action: "Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable."
@@ -288,6 +301,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, role: pi, source: firmware}
             exp_annotations:
+              evidence: "fault 2100 2100 PiSensorLost/warning/gjallarhorn-exporter/odrerir/pi/firmware\ninterval 60"
               summary: "odrerir: firmware cannot be read any more. Run gjallarhorn-exporter explain pi"
               over: "odrerir: firmware, lost sensor alert cleared"
               action: "See the reason and the fix: `gjallarhorn-exporter explain pi`."
@@ -312,6 +326,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, role: pi, source: sampler}
             exp_annotations:
+              evidence: "fault 240 240 PiSamplerStale/warning/gjallarhorn-exporter/odrerir/pi/sampler\ninterval 60"
               summary: "odrerir: no sample for 2m 0s, voltage drops are not counted. Check dmesg -T"
               over: "odrerir: stuck sampler alert cleared"
               action: "Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`."

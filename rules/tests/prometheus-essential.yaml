@@ -37,6 +37,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "pi-1:9090", job: prometheus, severity: warning}
             exp_annotations:
+              evidence: "fault 2400 2400 PrometheusNotStoring/warning/prometheus/pi-1:9090\ninterval 60"
               summary: "pi-1: Prometheus cannot compact its data, it stops storing next. Check its disk with df -h"
               <<: &prometheus_not_storing_2
                 over: "pi-1: Prometheus storage alert cleared"
@@ -60,12 +61,13 @@ tests:
         exp_alerts:
           - exp_labels: {instance: "pi-1:9093", integration: webhook, job: alertmanager, severity: warning}
             exp_annotations:
+              evidence: "fault 1320 1320 AlertmanagerNotSending/warning/alertmanager/pi-1:9093/webhook\ninterval 60"
               summary: "pi-1: Alertmanager cannot send by webhook, alerts may not reach you. Read its log"
               <<: &alertmanager_not_sending
                 over: "pi-1: Alertmanager webhook, failed messages alert cleared"
                 action: >-
                   Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router,
                   compare the token on both sides: `gjallarhorn-router check`.
-                description: "Alertmanager has failed to deliver by webhook for 15 minutes. It keeps trying."
+                description: "Alertmanager has failed to deliver by webhook for 15 min. It keeps trying."
                 runbook_url: >-
                   /runbooks/AlertmanagerNotSending

@@ -97,6 +97,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 720 720 QuorumNoTolerance/critical/microk8s\ninterval 15"
+              nodes: "pi-2"
               summary: "microk8s: one more failure stops the cluster (pi-2 is down). Do not restart any node"
               over: "microk8s: lost HA alert cleared"
               action: >-
@@ -111,6 +113,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 720 720 HaStatusLies/warning/microk8s\ninterval 15"
+              nodes: "pi-2"
               summary: "microk8s: status says HA, but pi-2 has been down since 00:01 UTC"
               over: "microk8s: wrong HA status alert cleared"
               action: "Trust `gjallarhorn-exporter explain quorum`, not `microk8s status`. Start the node that is down."
@@ -124,6 +128,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 720 720 VoterDown/warning/microk8s\ninterval 15"
+              nodes: "pi-2"
               summary: "microk8s: voter pi-2 is down (timeout), 2 left. Start it, do not restart any other node"
               over: "microk8s: voter down alert cleared"
               action: "On that node: `microk8s start`, or switch it on. Do not restart any other node until it is back."
@@ -196,6 +202,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 420 420 QuorumLost/critical/microk8s\ninterval 15"
               summary: "microk8s: no quorum, nothing can be changed (1 of 3 voters)"
               over: "microk8s: lost quorum alert cleared"
               action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
@@ -248,6 +255,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 300 300 QuorumLost/critical/microk8s\ninterval 15"
               summary: "microk8s: no leader, nothing can be changed (3 of 3 voters)"
               over: "microk8s: lost quorum alert cleared"
               action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
@@ -322,6 +330,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite, node: pi-2}
             exp_annotations:
+              evidence: "fault 360 360 VoterLagging/warning/gjallarhorn-exporter/pi-2/microk8s\ninterval 15"
               summary: "microk8s: voter pi-2 cannot write (4kiB free), it counts as down. Free up disk space there"
               over: "microk8s: voter pi-2, disk alert cleared"
               action: >-
@@ -335,6 +344,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 600 600 QuorumNoTolerance/critical/microk8s\ninterval 15"
+              nodes: ""
               summary: "microk8s: one more failure stops the cluster (pi-2 cannot write). Do not restart any node"
               over: "microk8s: lost HA alert cleared"
               action: >-
@@ -382,6 +393,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite, node: pi-2}
             exp_annotations:
+              evidence: "fault 360 360 VoterLagging/warning/gjallarhorn-exporter/pi-2/microk8s\ninterval 15"
               summary: "microk8s: voter pi-2 is 2120 log entries behind, it counts as down. Check its disk"
               over: "microk8s: voter pi-2, disk alert cleared"
               action: >-
@@ -433,6 +445,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 300 300 StoreFrozen/critical/microk8s\ninterval 15"
               summary: "microk8s: datastore accepts no writes, the Kubernetes API hangs. Check voters for a full disk"
               over: "microk8s: frozen datastore alert cleared"
               action: "Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything."
@@ -467,6 +480,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 120 120 StoreFrozen/critical/microk8s\ninterval 15"
               summary: "microk8s: datastore accepts no writes, the Kubernetes API hangs. Restart MicroK8s on pi-2"
               over: "microk8s: frozen datastore alert cleared"
               action: >-
@@ -480,6 +494,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 300 300 QuorumLost/critical/microk8s\ninterval 15"
               summary: "microk8s: no quorum, nothing can be changed (1 of 3 voters). Restart MicroK8s on pi-2"
               over: "microk8s: lost quorum alert cleared"
               action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
@@ -492,6 +507,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 600 600 QuorumNoTolerance/critical/microk8s\ninterval 15"
+              nodes: "pi-2"
               summary: "microk8s: one more failure stops the cluster. Restart MicroK8s on pi-2, no other node"
               over: "microk8s: lost HA alert cleared"
               action: >-
@@ -603,6 +620,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: far}
             exp_annotations:
+              evidence: "fault 960 960 HaNotEnabled/warning/far\ninterval 15"
               summary: "far: HA is off, one failure stops the cluster. Reason: no leader"
               over: "far: HA off alert cleared"
               action: >-
@@ -613,6 +631,7 @@ tests:
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: mute}
             exp_annotations:
+              evidence: "fault 960 960 HaNotEnabled/warning/mute\ninterval 15"
               summary: "mute: HA is off, one failure stops the cluster. Run gjallarhorn-exporter explain quorum"
               over: "mute: HA off alert cleared"
               action: >-
@@ -623,6 +642,7 @@ tests:
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: off}
             exp_annotations:
+              evidence: "fault 960 960 HaNotEnabled/warning/off\ninterval 15"
               summary: "off: HA is off, one failure stops the cluster. Enable the ha-cluster addon"
               over: "off: HA off alert cleared"
               action: >-
@@ -633,6 +653,7 @@ tests:
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: small}
             exp_annotations:
+              evidence: "fault 960 960 HaNotEnabled/warning/small\ninterval 15"
               summary: "small: HA is off, one failure stops the cluster. A node has too little memory for dqlite"
               over: "small: HA off alert cleared"
               action: >-
@@ -643,6 +664,7 @@ tests:
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: two}
             exp_annotations:
+              evidence: "fault 960 960 HaNotEnabled/warning/two\ninterval 15"
               summary: "two: HA is off, one failure stops the cluster. It has 2 nodes, add a third"
               over: "two: HA off alert cleared"
               action: >-
@@ -653,6 +675,7 @@ tests:
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: unpromoted}
             exp_annotations:
+              evidence: "fault 960 960 HaNotEnabled/warning/unpromoted\ninterval 15"
               summary: "unpromoted: HA is off, one failure stops the cluster. 3 nodes, fewer than 3 voters. See the runbook"
               over: "unpromoted: HA off alert cleared"
               action: >-

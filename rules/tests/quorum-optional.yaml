@@ -21,6 +21,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 360 360 VoterNotPromoted/warning/microk8s\ninterval 60"
               summary: "microk8s: fewer than 3 voters, 1 standby is not promoted. Check the leader's log"
               over: "microk8s: standby not promoted alert cleared"
               action: >-
@@ -45,6 +46,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 720 720 LeaderFlapping/warning/microk8s\ninterval 60"
               summary: "microk8s: 5 leader elections in 15 min, each stops all writes for seconds. Check disks and load"
               over: "microk8s: frequent elections alert cleared"
               action: >-
@@ -73,6 +75,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 120 120 SplitView/critical/microk8s\ninterval 60"
               summary: "microk8s: 2 nodes are seen as leader, the cluster may be split. Check the network"
               over: "microk8s: several leaders alert cleared"
               action: "Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node."
@@ -86,6 +89,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 840 840 SplitView/critical/microk8s\ninterval 60"
               summary: "microk8s: 2 nodes are seen as leader, the cluster may be split. Check the network"
               over: "microk8s: several leaders alert cleared"
               action: "Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node."
@@ -112,6 +116,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite, node: pi-2, peer: "10.0.0.2:19001"}
             exp_annotations:
+              evidence: "fault 180 180 PartialPartition/warning/gjallarhorn-exporter/pi-1/microk8s/10.0.0.2:19001\ninterval 60"
               summary: "microk8s: pi-1 cannot reach pi-2, other nodes can. Check firewall and route"
               over: "microk8s: pi-1 to pi-2, connection alert cleared"
               action: >-
@@ -133,6 +138,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s, node: pi-2}
             exp_annotations:
+              evidence: "fault 660 660 RoleTableDiffers/warning/microk8s/pi-2\ninterval 60"
               summary: "microk8s: pi-2 has a different member list than the leader, it may be behind. Check its log"
               over: "microk8s: pi-2, member list alert cleared"
               action: >-
@@ -162,6 +168,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s, node: pi-2}
             exp_annotations:
+              evidence: "fault 660 660 RemovedNodeRunning/warning/microk8s/pi-2\ninterval 60"
               summary: "microk8s: pi-2 was removed but is still running, its pods are not managed. Run leave there"
               over: "microk8s: pi-2, removed node alert cleared"
               action: >-
@@ -191,6 +198,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s, node: pi-5}
             exp_annotations:
+              evidence: "fault 3900 3900 GhostMember/warning/microk8s/pi-5\ninterval 60"
               summary: "microk8s: member pi-5 has not responded for an hour. Remove it if it no longer exists"
               over: "microk8s: member pi-5, not responding alert cleared"
               action: "If the node is gone for good, run on another one: `microk8s remove-node pi-5 --force`."
@@ -219,6 +227,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 960 960 DomainNotTolerated/info/microk8s\ninterval 60"
               summary: "microk8s: losing one failure domain stops the cluster, it has too many voters. Spread them"
               over: "microk8s: failure domain alert cleared"
               action: >-
@@ -243,6 +252,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s, file: cluster.crt}
             exp_annotations:
+              evidence: "fault 3900 3900 CertExpiring/warning/microk8s/cluster.crt\ninterval 60"
               summary: "microk8s: cluster.crt expires in 20 days, then nodes reject each other. See the runbook"
               over: "microk8s: cluster.crt, certificate expiry alert cleared"
               action: "Renew it by hand, as the runbook says: `microk8s refresh-certs` does not do it."
@@ -250,6 +260,7 @@ tests:
               runbook_url: /runbooks/CertExpiring
           - exp_labels: {severity: warning, cluster: microk8s, file: server.crt}
             exp_annotations:
+              evidence: "fault 3900 3900 CertExpiring/warning/microk8s/server.crt\ninterval 60"
               summary: "microk8s: server.crt has expired, nodes reject each other. See the runbook"
               over: "microk8s: server.crt, certificate expiry alert cleared"
               action: "Renew it on every node: `microk8s refresh-certs -e server.crt`."
@@ -274,6 +285,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster: microk8s}
             exp_annotations:
+              evidence: "fault 660 660 CertMismatch/warning/microk8s\ninterval 60"
               summary: "microk8s: nodes have 2 different cluster certificates and reject each other. Copy one to all"
               over: "microk8s: different certificates alert cleared"
               action: "Compare them: `sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt` on each node."
@@ -302,6 +314,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite}
             exp_annotations:
+              evidence: "fault 360 360 StoreDiskLow/warning/gjallarhorn-exporter/pi-1\ninterval 60"
               summary: "pi-1: 190.7MiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-1: datastore disk space alert cleared"
               action: >-
@@ -312,6 +325,7 @@ tests:
               runbook_url: /runbooks/StoreDiskLow
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite}
             exp_annotations:
+              evidence: "fault 360 360 StoreDiskLow/warning/gjallarhorn-exporter/pi-2\ninterval 60"
               summary: "pi-2: 3.725GiB left on the datastore's disk, this voter fails when it is full. Free up space"
               over: "pi-2: datastore disk space alert cleared"
               action: >-
@@ -339,6 +353,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite}
             exp_annotations:
+              evidence: "fault 360 360 StoreCorrupt/warning/gjallarhorn-exporter/pi-1\ninterval 60"
               summary: "pi-1: dqlite found 1 corrupt file and repaired the datastore. Check the disk"
               over: "pi-1: corrupt datastore files alert cleared"
               action: >-
@@ -353,6 +368,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite}
             exp_annotations:
+              evidence: "fault 360 360 StoreGap/warning/gjallarhorn-exporter/pi-1\ninterval 60"
               summary: "pi-1: datastore log has a gap, dqlite may not start again. Do not restart this node"
               over: "pi-1: datastore log gap alert cleared"
               action: >-
@@ -381,6 +397,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite, check: address_local}
             exp_annotations:
+              evidence: "fault 660 660 IdentityBroken/warning/gjallarhorn-exporter/pi-1/address_local\ninterval 60"
               summary: "pi-1: its cluster address is not on this host, it may not start again. Restore the address"
               over: "pi-1: node identity alert cleared"
               action: >-
@@ -390,6 +407,7 @@ tests:
               runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite, check: address_resolvable}
             exp_annotations:
+              evidence: "fault 660 660 IdentityBroken/warning/gjallarhorn-exporter/pi-2/address_resolvable\ninterval 60"
               summary: "pi-2: its cluster name has no IP address, other nodes cannot reach it. Check DNS"
               over: "pi-2: node identity alert cleared"
               action: >-
@@ -399,6 +417,7 @@ tests:
               runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-4, cluster: microk8s, backend: dqlite, check: cluster_yaml_fresh}
             exp_annotations:
+              evidence: "fault 660 660 IdentityBroken/warning/gjallarhorn-exporter/pi-4/cluster_yaml_fresh\ninterval 60"
               summary: "pi-4: member list is out of date. Run gjallarhorn-exporter explain quorum"
               over: "pi-4: node identity alert cleared"
               action: >-
@@ -408,6 +427,7 @@ tests:
               runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-3, cluster: microk8s, backend: dqlite, check: in_table}
             exp_annotations:
+              evidence: "fault 660 660 IdentityBroken/warning/gjallarhorn-exporter/pi-3/in_table\ninterval 60"
               summary: "pi-3: not in the leader's member list. Run gjallarhorn-exporter explain quorum"
               over: "pi-3: node identity alert cleared"
               action: >-
@@ -434,6 +454,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite}
             exp_annotations:
+              evidence: "fault 360 360 AioExhausted/warning/gjallarhorn-exporter/pi-1\ninterval 60"
               summary: "pi-1: 93 % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr"
               over: "pi-1: async I/O limit alert cleared"
               action: >-
@@ -458,6 +479,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-1, cluster: microk8s, backend: dqlite, service: k8s-dqlite}
             exp_annotations:
+              evidence: "fault 1500 1500 DqliteCpuHigh/warning/gjallarhorn-exporter/pi-1\ninterval 60"
               summary: "pi-1: dqlite uses 100 % of a CPU core, the Kubernetes API is slow. Check disk and swap"
               over: "pi-1: dqlite CPU alert cleared"
               action: >-

@@ -1,6 +1,6 @@
-# Two days of an exporter that is down. Apart from severity.yaml, because two days at its interval take promtool minutes.
+# A day of an exporter that is down. Apart from severity.yaml, because a day at its interval takes promtool minutes.
 rule_files: [../essential/watching.yaml]
-evaluation_interval: 5m
+evaluation_interval: 4m
 
 tests:
   # odin has pools. loki has none, and is the last one that sees the cluster asgard; thor saw it too and went before.
@@ -26,13 +26,13 @@ tests:
           - {labels: '{instance="thor",severity="warning"}', value: 1}
           - {labels: '{instance="pi-ui",severity="warning"}', value: 1}
       - expr: count by (instance, severity) (ALERTS{alertname="ExporterDown",alertstate="firing"})
-        eval_time: 1h15m
+        eval_time: 1h20m
         exp_samples: &unwatched
           - {labels: '{instance="odin",severity="critical"}', value: 1}
           - {labels: '{instance="thor",severity="critical"}', value: 1}
           - {labels: '{instance="loki",severity="critical"}', value: 1}
           - {labels: '{instance="pi-ui",severity="warning"}', value: 1}
-      # Two days later nothing remembers the pools but the alert itself.
+      # A day later nothing remembers the pools but the alert itself.
       - expr: count by (instance, severity) (ALERTS{alertname="ExporterDown",alertstate="firing"})
-        eval_time: 49h
+        eval_time: 26h
         exp_samples: *unwatched

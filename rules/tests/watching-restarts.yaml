@@ -17,15 +17,12 @@ tests:
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertname!~"ExporterDown|RouterDown|Watchdog",alertstate="firing"})
         eval_time: 22m
-        exp_samples: &told
+        exp_samples:
           - {labels: '{alertname="RoleMissing"}', value: 1}
           - {labels: '{alertname="SourceStale"}', value: 1}
           - {labels: '{alertname="SourceLost"}', value: 1}
-      - expr: count by (alertname) (ALERTS{alertname!~"ExporterDown|RouterDown|Watchdog",alertstate="firing"})
-        eval_time: 24m45s
-        exp_samples: *told
       - expr: ALERTS{alertname!~"ExporterDown|RouterDown|Watchdog"}
-        eval_time: 26m
+        eval_time: 22m15s
         exp_samples: []
 
   - name: a second past the threshold is told

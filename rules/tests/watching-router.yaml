@@ -17,6 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-router, instance: pi-2}
             exp_annotations:
+              evidence: "fault 360 360 RouterDown/critical/gjallarhorn-router/pi-2\ninterval 15"
               summary: "pi-2: alert router is not responding, no alert is delivered. Start gjallarhorn-router"
               over: "pi-2: router down alert cleared"
               action: "On pi-2: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`."
@@ -38,6 +39,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
+              evidence: "fault 300 300 RouterDown/warning/\ninterval 15"
               summary: "prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check prometheus.yml"
               over: "prometheus: missing router job alert cleared"
               action: "Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-router`."
@@ -58,6 +60,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-router, instance: pi-2, target: discord}
             exp_annotations:
+              evidence: "fault 240 240 RouterOldestUndelivered/warning/gjallarhorn-router/pi-2/discord\ninterval 15"
               summary: "pi-2: a message to discord has been waiting for 3m 15s. Run gjallarhorn-router explain"
               over: "pi-2: discord, late messages alert cleared"
               action: "See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`."
@@ -80,6 +83,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-router, instance: pi-2, target: discord}
             exp_annotations:
+              evidence: "fault 120 120 RouterTargetDown/warning/gjallarhorn-router/pi-2/discord\ninterval 15"
               summary: "pi-2: discord rejects all messages. Check its webhook address or password"
               over: "pi-2: discord, rejected messages alert cleared"
               action: >-
@@ -102,6 +106,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-router, instance: pi-2}
             exp_annotations:
+              evidence: "fault 120 120 RouterJournalDown/warning/gjallarhorn-router/pi-2\ninterval 15"
               summary: "pi-2: alert router cannot write to disk, a restart would lose alerts. Check df -h and dmesg"
               over: "pi-2: router journal alert cleared"
               action: >-
@@ -126,6 +131,7 @@ tests:
         exp_alerts:
           - exp_labels: &router {severity: warning, job: gjallarhorn-router, instance: pi-2}
             exp_annotations:
+              evidence: "fault 60 60 RouterDeadLetters/warning/gjallarhorn-router/pi-2\ninterval 15"
               summary: "pi-2: 1 message could not be delivered, the router gave up. Run gjallarhorn-router explain"
               <<: &dead
                 over: "pi-2: undelivered messages alert cleared"
@@ -137,5 +143,5 @@ tests:
         eval_time: 2m30s
         exp_alerts:
           - exp_labels: *router
-            exp_annotations: {summary: "pi-2: 2 messages could not be delivered, the router gave up. Run gjallarhorn-router explain", <<: *dead}
+            exp_annotations: {evidence: "fault 150 150 RouterDeadLetters/warning/gjallarhorn-router/pi-2\ninterval 15", summary: "pi-2: 2 messages could not be delivered, the router gave up. Run gjallarhorn-router explain", <<: *dead}
       - {alertname: RouterDeadLetters, eval_time: 1h5m, exp_alerts: []}

@@ -21,12 +21,13 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin}
             exp_annotations:
+              evidence: "fault 660 660 ExporterDown/critical/gjallarhorn-exporter/odin\ninterval 15"
               summary: "odin: exporter is not responding, this host is not monitored. Check power and network"
               over: "odin: exporter down alert cleared"
               action: >-
                 Check whether the host is up: `ping odin`. If it is, run there: `systemctl status gjallarhorn-exporter`.
               description: >-
-                Prometheus has had no answer for ten minutes. The host is down or cut off, or its exporter has stopped.
+                Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.
               runbook_url: /runbooks/ExporterDown
       - {alertname: ExporterDown, eval_time: 14m, exp_alerts: []}
 
@@ -42,6 +43,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations:
+              evidence: "fault 600 600 ExporterDown/warning//\ninterval 15"
               summary: "prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml"
               over: "prometheus: missing exporter job alert cleared"
               action: "Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`."
@@ -72,6 +74,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, role: zfs}
             exp_annotations:
+              evidence: "fault 660 660 RoleMissing/critical/gjallarhorn-exporter/odin/zfs\ninterval 15"
               summary: "odin: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs"
               over: "odin: missing ZFS alert cleared"
               action: >-
@@ -81,6 +84,7 @@ tests:
               runbook_url: /runbooks/RoleMissing
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, role: quorum}
             exp_annotations:
+              evidence: "fault 660 660 RoleMissing/warning/gjallarhorn-exporter/pi-2/quorum\ninterval 15"
               summary: "pi-2: nothing found for the quorum role any more. Run gjallarhorn-exporter discover"
               over: "pi-2: missing quorum role alert cleared"
               action: "See what the exporter looks for: `gjallarhorn-exporter discover`."
@@ -98,6 +102,11 @@ tests:
         values: 0x3 15+15x12 stale _x3 0 15 30 45 60 75 90 105 120 135 150 0x60
       - series: gjallarhorn_source_blocked_seconds{job="gjallarhorn-exporter",instance="pi-2",role="pi",source="gencmd",item=""}
         values: 0x3 15+15x12 0x60
+      # After the restart, the first attempt has no result until it is stuck.
+      - series: gjallarhorn_source_up{job="gjallarhorn-exporter",instance="odin",role="zfs",source="pool_stats",item=""}
+        values: 1x3 0x12 stale _x4 0x9 1x60
+      - series: gjallarhorn_source_up{job="gjallarhorn-exporter",instance="pi-2",role="pi",source="gencmd",item=""}
+        values: 1x3 0x12 1x60
       - series: gjallarhorn_source_blocked_seconds{job="gjallarhorn-exporter",instance="loki",role="zfs",source="pool_stats",item=""}
         values: 0x3 15 30 45 60 60 60 60 60 60 60 0x60
     alert_rule_test:
@@ -107,6 +116,7 @@ tests:
         exp_alerts:
           - exp_labels: &hung {severity: critical, job: gjallarhorn-exporter, instance: odin, role: zfs, source: pool_stats}
             exp_annotations:
+              evidence: "fault 180 180 SourceBlocked/critical/gjallarhorn-exporter/odin/zfs/pool_stats\ninterval 15"
               summary: "odin: ZFS has not responded for 2m 15s, a disk may be dead. Check dmesg -T"
               over: "odin: ZFS hang alert cleared"
               action: >-
@@ -118,6 +128,7 @@ tests:
               runbook_url: /runbooks/SourceBlocked
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, role: pi, source: gencmd}
             exp_annotations:
+              evidence: "fault 180 180 SourceBlocked/warning/gjallarhorn-exporter/pi-2/pi/gencmd\ninterval 15"
               summary: "pi-2: reading pi gencmd has hung for 2m 15s, its alerts may not fire. Check dmesg -T"
               over: "pi-2: pi gencmd, hanging read alert cleared"
               action: "Run `dmesg -T | tail -50` and look for errors of the disk or the firmware."
@@ -130,7 +141,7 @@ tests:
         eval_time: 5m30s
         exp_samples: [{value: 1}]
       - expr: ALERTS{alertname="SourceBlocked"}
-        eval_time: 14m
+        eval_time: 8m
         exp_samples: []
 
   - name: a source that is not read is told with its reason, once for all its pools
@@ -161,6 +172,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, role: zfs, source: pool_stats}
             exp_annotations:
+              evidence: "fault 705 705 SourceStale/warning/gjallarhorn-exporter/odin/zfs/pool_stats\ninterval 15"
               summary: "odin: no zfs pool_stats data for 11m 45s (denied). Run gjallarhorn-exporter explain zfs"
               <<: &stale
                 over: "odin: zfs pool_stats, missing data alert cleared"
@@ -193,6 +205,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, role: zfs, source: pool_stats}
             exp_annotations:
+              evidence: "fault 1500 1500 SourceStale/warning/gjallarhorn-exporter/odin/zfs/pool_stats\ninterval 15"
               summary: "odin: no zfs pool_stats data since the exporter started. Run gjallarhorn-exporter explain zfs"
               <<: *stale
 
@@ -218,6 +231,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: e, instance: pi-3, role: pi, source: tag}
             exp_annotations:
+              evidence: "fault 1500 1500 SourceStale/warning/e/pi-3/pi/tag\ninterval 15"
               summary: "pi-3: no pi tag data since the exporter started (denied). Run gjallarhorn-exporter explain pi"
               over: "pi-3: pi tag, missing data alert cleared"
               action: "See the reason: `gjallarhorn-exporter explain pi`."
@@ -251,6 +265,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, role: zfs, source: pool_stats}
             exp_annotations:
+              evidence: "fault 120 120 SourceLost/warning/gjallarhorn-exporter/odin/zfs/pool_stats\ninterval 15"
               summary: "odin: helper process for zfs pool_stats died. Check dmesg -T, then restart the exporter"
               over: "odin: zfs pool_stats, dead helper alert cleared"
               action: >-
@@ -277,6 +292,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: prometheus, instance: "pi-1:9090", rule_group: /etc/prometheus/zfs.yaml;gjallarhorn-zfs}
             exp_annotations:
+              evidence: "fault 360 360 RulesFailing/warning/prometheus/pi-1:9090//etc/prometheus/zfs.yaml;gjallarhorn-zfs\ninterval 15"
               summary: "pi-1: rules in gjallarhorn-zfs fail, alerts may be missing. Run journalctl -u prometheus"
               over: "pi-1: gjallarhorn-zfs, failing rules alert cleared"
               action: "Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`."
@@ -292,6 +308,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info}
             exp_annotations:
+              evidence: running 0 0 Watchdog
               summary: "prometheus: alerts get from the rules to the router (heartbeat, always on)"
               over: "prometheus: heartbeat lost, always-on alert cleared"
               action: "Nothing to do. If it stops, check Prometheus and Alertmanager."

@@ -17,6 +17,7 @@ tests:
         exp_alerts:
           - exp_labels: &pool {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 60 60 ZfsDataErrors/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank has damaged files (1 error). Restore them from a backup"
               <<: &damaged
                 over: "odin: pool tank, damaged files alert cleared"
@@ -31,7 +32,7 @@ tests:
         eval_time: 2m
         exp_alerts:
           - exp_labels: *pool
-            exp_annotations: {summary: "odin: pool tank has damaged files (3 errors). Restore them from a backup", <<: *damaged}
+            exp_annotations: {evidence: "fault 120 120 ZfsDataErrors/critical/gjallarhorn-exporter/odin/tank\ninterval 15", summary: "odin: pool tank has damaged files (3 errors). Restore them from a backup", <<: *damaged}
       - {alertname: ZfsDataErrors, eval_time: 3m, exp_alerts: []}
 
   - name: a report that stops repairs no file
@@ -41,13 +42,10 @@ tests:
         values: 3x5 stale
     promql_expr_test:
       - expr: count(ALERTS{alertname="ZfsDataErrors",alertstate="firing"})
-        eval_time: 1h
+        eval_time: 10m
         exp_samples: [{value: 1}]
-      - expr: ALERTS{alertname="ZfsDataErrors"}
-        eval_time: 1h10m
-        exp_samples: []
 
-  - name: errors of all kinds on one disk are one alert, told after two minutes, kept for ten, over after a clear
+  - name: errors of all kinds on one disk are one alert, told after two minutes, over after a clear
     interval: 15s
     input_series:
       - series: zfs_vdev_errors_total{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234",type="read"}
@@ -73,6 +71,7 @@ tests:
               vdev: mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234
               disk: ata-WDC_WD40EFRX_WD-WCC7K0AB1234
             exp_annotations:
+              evidence: "fault 180 180 ZfsDeviceErrors/warning/gjallarhorn-exporter/odin/tank/mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234\ninterval 15"
               summary: "odin: disk …1234 in pool tank has 14 errors. Check its cable, then run smartctl"
               <<: &errors
                 over: "odin: disk …1234 in pool tank, disk errors alert cleared"
@@ -83,12 +82,12 @@ tests:
                   disks.
                 runbook_url: /runbooks/ZfsDeviceErrors
     promql_expr_test:
-      # Cleared (or imported anew) at 6m15s: the counters start from 0 and nothing is left to tell ten minutes later.
+      # Cleared (or imported anew) at 6m15s: the counters start from 0.
       - expr: count(ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"})
-        eval_time: 16m
+        eval_time: 6m
         exp_samples: [{value: 1}]
       - expr: ALERTS{alertname="ZfsDeviceErrors"}
-        eval_time: 16m30s
+        eval_time: 6m30s
         exp_samples: []
 
   - name: a single error says so; errors of a disk that was taken out, of a vdev above disks, or of a twin elsewhere are not told
@@ -124,6 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-0/sda, disk: sda}
             exp_annotations:
+              evidence: "fault 300 300 ZfsDeviceErrors/warning/gjallarhorn-exporter/odin/tank/mirror-0/sda\ninterval 15"
               summary: "odin: disk sda in pool tank has 1 error. Check its cable, then run smartctl"
               over: "odin: disk sda in pool tank, disk errors alert cleared"
               action: "Find the cause: `zpool status tank` and `smartctl -a DISK`. When it is fixed: `zpool clear tank`."

@@ -26,6 +26,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: raidz2-0/wwn-0x5000c500a0000003, disk: wwn-0x5000c500a0000003}
             exp_annotations:
+              evidence: "fault 600 600 ZfsDiskSlow/warning/gjallarhorn-exporter/odin/tank/raidz2-0/wwn-0x5000c500a0000003\ninterval 60"
               summary: "odin: disk …0003 in pool tank took over 30 s to answer. Check its cable, then run smartctl"
               over: "odin: disk …0003 in pool tank, slow disk alert cleared"
               action: >-
@@ -62,6 +63,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: wwn-0x5000c500a0000009, class: spare, disk: wwn-0x5000c500a0000009}
             exp_annotations:
+              evidence: "fault 600 600 ZfsSpareFailed/warning/gjallarhorn-exporter/odin/tank/wwn-0x5000c500a0000009\ninterval 60"
               summary: "odin: spare disk …0009 of pool tank failed, it cannot take over. Replace it"
               over: "odin: spare disk …0009 of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
@@ -69,6 +71,7 @@ tests:
               runbook_url: /runbooks/ZfsSpareFailed
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: loki, pool: tank, vdev: nvme0n1, class: cache, disk: nvme0n1}
             exp_annotations:
+              evidence: "fault 600 600 ZfsSpareFailed/warning/gjallarhorn-exporter/loki/tank/nvme0n1\ninterval 60"
               summary: "loki: cache disk nvme0n1 of pool tank failed. Replace it"
               over: "loki: cache disk nvme0n1 of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
@@ -98,6 +101,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, function: resilver}
             exp_annotations:
+              evidence: "fault 13800 13800 ZfsResilverStalled/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: pool tank has not resilvered anything for 3 hours. Check dmesg -T"
               over: "odin: pool tank, stalled resilver alert cleared"
               action: >-

@@ -34,6 +34,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, state: suspended}
             exp_annotations:
+              evidence: "fault 60 60 ZfsPoolSuspended/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank SUSPENDED, all writes stopped, 2 disks of mirror-0 failed"
               over: "odin: pool tank, SUSPENDED alert cleared"
               action: >-
@@ -58,6 +59,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: "odin:19134", pool: tank, state: suspended}
             exp_annotations:
+              evidence: "fault 30 30 ZfsPoolSuspended/critical/gjallarhorn-exporter/odin:19134/tank\ninterval 15"
               summary: "odin: pool tank SUSPENDED, all writes stopped. Check disk cables and power"
               over: "odin: pool tank, SUSPENDED alert cleared"
               action: >-
@@ -81,6 +83,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: usb, state: suspended}
             exp_annotations:
+              evidence: "fault 30 30 ZfsPoolSuspended/critical/gjallarhorn-exporter/odin/usb\ninterval 15"
               summary: "odin: pool usb SUSPENDED, all writes stopped, 1 disk failed"
               over: "odin: pool usb, SUSPENDED alert cleared"
               action: >-
@@ -91,7 +94,7 @@ tests:
                 the pool hang. Data already on disk is safe.
               runbook_url: /runbooks/ZfsPoolSuspended
 
-  - name: silence is not good news, an hour long; the first word after it counts at once
+  - name: missing data is not good news; the first sample after it counts at once
     interval: 1m
     input_series:
       - series: zfs_pool_state{job="gjallarhorn-exporter",instance="odin",pool="tank",state="suspended"}
@@ -107,9 +110,6 @@ tests:
       - expr: count by (instance) (ALERTS{alertname="ZfsPoolSuspended",alertstate="firing"})
         eval_time: 40m
         exp_samples: [{labels: '{instance="loki"}', value: 1}]
-      - expr: ALERTS{alertname="ZfsPoolSuspended",alertstate="firing"}
-        eval_time: 1h10m
-        exp_samples: []
 
   - name: a pool that is shut is told at once, whichever word the kernel has for it
     interval: 15s
@@ -126,9 +126,10 @@ tests:
       - {alertname: ZfsPoolUnavailable, eval_time: 45s, exp_alerts: []}
       - alertname: ZfsPoolUnavailable
         eval_time: 1m
-        exp_alerts: &shut
+        exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 60 60 ZfsPoolUnavailable/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank cannot be opened, its data is unavailable. 1 disk is missing"
               over: "odin: pool tank, UNAVAILABLE alert cleared"
               action: >-
@@ -138,9 +139,10 @@ tests:
                 tank has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are
                 back.
               runbook_url: /runbooks/ZfsPoolUnavailable
-      # The word changes and the alert stays the same one: its labels do not carry it.
-      - {alertname: ZfsPoolUnavailable, eval_time: 2m15s, exp_alerts: *shut}
       - {alertname: ZfsPoolUnavailable, eval_time: 4m, exp_alerts: []}
+    promql_expr_test:
+      # The word changes and the alert stays the same one: its labels do not carry it.
+      - {expr: 'max(count_over_time(ALERTS{alertname="ZfsPoolUnavailable"}[5m]))', eval_time: 2m15s, exp_samples: [{value: 6}]}
 
   - name: an import under way is not a pool that cannot be opened
     interval: 15s
@@ -170,6 +172,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: broken}
             exp_annotations:
+              evidence: "fault 585 585 ZfsPoolUnavailable/critical/gjallarhorn-exporter/odin/broken\ninterval 15"
               summary: "odin: pool broken cannot be opened, its data is unavailable. Check cables and power"
               over: "odin: pool broken, UNAVAILABLE alert cleared"
               action: >-
@@ -196,6 +199,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 180 180 ZfsPoolStalled/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank is not responding, write stuck for 2m 15s. Check cable and controller"
               over: "odin: pool tank, stuck write alert cleared"
               action: >-
@@ -225,6 +229,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 540 540 ZfsPoolMissing/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank is not imported, its data is unavailable. Run zpool import tank"
               over: "odin: pool tank, missing pool alert cleared"
               action: "See which pools can be imported: `zpool import`. Then run `zpool import tank`."
@@ -264,6 +269,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, pool: my old pool}
             exp_annotations:
+              evidence: "fault 780 780 ZfsPoolRemoved/info/gjallarhorn-exporter/odin/my old pool\ninterval 15"
               summary: "odin: pool my old pool was exported or destroyed. Nothing to do if that was you"
               over: "odin: pool my old pool, removed pool alert cleared"
               action: >-
@@ -283,6 +289,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: my old pool}
             exp_annotations:
+              evidence: "fault 600 600 ZfsPoolMissing/critical/gjallarhorn-exporter/odin/my old pool\ninterval 15"
               summary: "odin: pool my old pool is not imported, its data is unavailable. Run zpool import 'my old pool'"
               over: "odin: pool my old pool, missing pool alert cleared"
               action: "See which pools can be imported: `zpool import`. Then run `zpool import 'my old pool'`."

@@ -28,6 +28,7 @@ tests:
         exp_alerts:
           - exp_labels: &degraded {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
+              evidence: "fault 90 90 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank lost a disk (…0003 gone), can lose 1 more. See zpool status tank"
               <<: &words
                 over: "odin: pool tank, DEGRADED alert cleared"
@@ -39,6 +40,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost 2 disks (…0003 gone), can lose 0 more. See zpool status tank"
       - alertname: ZfsRedundancyExhausted
@@ -46,6 +48,7 @@ tests:
         exp_alerts:
           - exp_labels: &exhausted {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 195 195 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace …0003 now"
               <<: &last
                 over: "odin: pool tank, lost redundancy alert cleared"
@@ -82,6 +85,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 15 15 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. Spare is resilvering"
       - alertname: ZfsPoolDegraded
@@ -89,6 +93,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 120 120 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. Spare is resilvering, 3 h left"
       - alertname: ZfsPoolDegraded
@@ -96,6 +101,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 600 600 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. Resilvering"
       - alertname: ZfsPoolDegraded
@@ -103,6 +109,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 900 900 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. A spare has taken over"
       - alertname: ZfsRedundancyExhausted
@@ -110,6 +117,7 @@ tests:
         exp_alerts:
           - exp_labels: *exhausted
             exp_annotations:
+              evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Resilvering, 3 h left"
 
@@ -130,6 +138,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 150 150 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank DEGRADED. See zpool status tank"
       - alertname: ZfsPoolDegraded
@@ -137,6 +146,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. See zpool status tank"
 
@@ -157,6 +167,7 @@ tests:
         exp_alerts:
           - exp_labels: *exhausted
             exp_annotations:
+              evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Bring sdb online now"
       - alertname: ZfsRedundancyExhausted
@@ -164,6 +175,7 @@ tests:
         exp_alerts:
           - exp_labels: *exhausted
             exp_annotations:
+              evidence: "fault 240 240 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
       - alertname: ZfsPoolDegraded
@@ -171,6 +183,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 60 60 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost a disk (sdb offline). Bring it online"
       - alertname: ZfsPoolDegraded
@@ -178,6 +191,7 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank DEGRADED. See zpool status tank"
 
@@ -220,6 +234,10 @@ tests:
         values: 0x5 stale
       - series: zfs_vdev_redundancy_designed{job="gjallarhorn-exporter",instance="odin",pool="detached",vdev="mirror-0"}
         values: 1x5 stale
+      - series: zfs_vdev_redundancy_remaining{job="gjallarhorn-exporter",instance="odin",pool="detached",vdev="sda"}
+        values: _x6 0x84
+      - series: zfs_vdev_redundancy_designed{job="gjallarhorn-exporter",instance="odin",pool="detached",vdev="sda"}
+        values: _x6 0x84
       - series: zfs_pool_redundancy_remaining{job="gjallarhorn-exporter",instance="odin",pool="detached"}
         values: 0x90
     promql_expr_test:
@@ -227,11 +245,8 @@ tests:
         eval_time: 5m
         exp_samples: [{labels: '{pool="blind"}', value: 1}, {labels: '{pool="detached"}', value: 1}]
       - expr: count by (pool) (ALERTS{alertname="ZfsRedundancyExhausted",alertstate="firing"})
-        eval_time: 1h
+        eval_time: 10m
         exp_samples: [{labels: '{pool="blind"}', value: 1}]
-      - expr: count by (pool) (ALERTS{alertname="ZfsRedundancyExhausted",alertstate="firing"})
-        eval_time: 1h10m
-        exp_samples: []
 
   - name: a pool's name cannot break out of the words
     interval: 15s
@@ -244,6 +259,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: 'a b"} or up{x="', state: degraded}
             exp_annotations:
+              evidence: "fault 30 30 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/a b\"} or up{x=\"\ninterval 15"
               summary: 'odin: pool a b"} or up{x=" DEGRADED. See zpool status ''a b"} or up{x="'''
               over: 'odin: pool a b"} or up{x=", DEGRADED alert cleared'
               action: >-
@@ -271,6 +287,7 @@ tests:
         exp_alerts:
           - exp_labels: *exhausted
             exp_annotations:
+              evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 2 h left"
       - alertname: ZfsRedundancyExhausted
@@ -278,6 +295,7 @@ tests:
         exp_alerts:
           - exp_labels: *exhausted
             exp_annotations:
+              evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 99 min left"
       - alertname: ZfsRedundancyExhausted
@@ -285,6 +303,7 @@ tests:
         exp_alerts:
           - exp_labels: *exhausted
             exp_annotations:
+              evidence: "fault 300 300 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 1 min left"
 
@@ -305,5 +324,6 @@ tests:
         exp_alerts:
           - exp_labels: *degraded
             exp_annotations:
+              evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
               summary: "odin: pool tank lost a log device (nvme0n1), can lose 2 more. See zpool status tank"

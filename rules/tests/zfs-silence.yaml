@@ -1,4 +1,4 @@
-# A pool of which nothing is heard any more keeps its last word for an hour. `promtool test rules rules/tests/*.yaml`
+# A pool of which nothing is heard any more keeps its alerts. `promtool test rules rules/tests/*.yaml`
 rule_files: [../essential/zfs.yaml]
 evaluation_interval: 1m
 
@@ -55,6 +55,4 @@ tests:
           - {labels: '{alertname="ZfsPoolCapacity",pool="between"}', value: 1}
           - {labels: '{alertname="ZfsPoolFull",pool="full"}', value: 1}
           - {labels: '{alertname="ZfsPoolFull",pool="between"}', value: 1}
-      - {expr: *firing, eval_time: 2h29m, exp_samples: *told}
-      - {expr: 'ALERTS{pool="scrubbing"}', eval_time: 2h29m, exp_samples: []}
-      - {expr: ALERTS, eval_time: 2h32m, exp_samples: []}
+      - {expr: *firing, eval_time: 3h, exp_samples: *told}

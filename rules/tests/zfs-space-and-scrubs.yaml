@@ -24,6 +24,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 3600 3600 ZfsScrubOverdue/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: pool tank not scrubbed for 35 days. Run zpool scrub tank"
               over: "odin: pool tank, overdue scrub alert cleared"
               action: >-
@@ -110,6 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 1560 1560 ZfsPoolCapacity/warning/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: pool tank is 90 % full. Delete old snapshots or add disks"
               over: "odin: pool tank, 90 % full alert cleared"
               action: "See what takes up the space: `zfs list -o space -r tank`. Delete the oldest snapshots first."
@@ -137,6 +139,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
             exp_annotations:
+              evidence: "fault 960 960 ZfsPoolFull/critical/gjallarhorn-exporter/odin/tank\ninterval 60"
               summary: "odin: pool tank is 96 % full, writes will soon fail. Delete old snapshots now"
               over: "odin: pool tank, almost full alert cleared"
               action: >-
@@ -190,6 +193,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: small}
             exp_annotations:
+              evidence: "fault 360 360 ZfsPoolFull/critical/gjallarhorn-exporter/odin/small\ninterval 60"
               summary: "odin: pool small is 100 % full, writes fail. Delete old snapshots now"
               over: "odin: pool small, almost full alert cleared"
               action: >-

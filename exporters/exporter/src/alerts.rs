@@ -33,7 +33,6 @@ struct Group {
 
 #[derive(Deserialize)]
 struct Rule {
-    alert: Option<String>,
     expr: String,
     #[serde(default)]
     labels: Labels,
@@ -41,6 +40,7 @@ struct Rule {
 
 #[derive(Default, Deserialize)]
 struct Labels {
+    alertname: Option<String>,
     #[serde(default)]
     severity: String,
 }
@@ -50,16 +50,21 @@ pub(crate) fn of(tables: &[&[&Definition]]) -> Vec<Alert> {
     let names: Vec<&str> = tables.iter().flat_map(|table| table.iter().map(|family| family.name)).collect();
     let files = rules().filter_map(|text| config::parse::<File>("rules", text).ok());
     let rules = files.flat_map(|file| file.groups).flat_map(|group| group.rules);
-    let matching = rules.filter(|rule| words(&rule.expr).any(|word| names.contains(&word)));
+    let matching = rules.filter(|rule| words(fault(&rule.expr)).any(|word| names.contains(&word)));
     let mut alerts: Vec<Alert> = Vec::new();
     for rule in matching {
-        let Some(name) = rule.alert else { continue };
+        let Some(name) = rule.labels.alertname else { continue };
         match alerts.iter_mut().find(|alert| alert.name == name) {
             Some(alert) => alert.severities.push(rule.labels.severity),
             None => alerts.push(Alert { name, severities: vec![rule.labels.severity] }),
         }
     }
     alerts
+}
+
+/// The part of an alert's recording rule that finds the fault. The rest finds the data that shows health.
+fn fault(expression: &str) -> &str {
+    expression.split_once("or on (alert_id)").map_or(expression, |(fault, _)| fault)
 }
 
 /// The words of an expression that could be names of metrics.
@@ -85,6 +90,7 @@ mod tests {
         let alerts = |tables: &[&[&Definition]]| of(tables).into_iter().map(|found| found.name).collect::<Vec<_>>();
         assert!(alerts(&[families::TABLE]).contains(&String::from("SourceBlocked")));
         assert!(!alerts(&[families::TABLE]).contains(&String::from("ZfsPoolSuspended")));
+        assert!(!alerts(&[families::TABLE]).contains(&String::from("NodeSwapOn")));
         assert!(alerts(&[]).is_empty());
     }
 

@@ -11,12 +11,13 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 [ $# -ge 1 ] || { sed -n '2,5s/^# \{0,1\}//p' "$0" >&2; exit 64; }
 program=$1
 shift
+# promtool spends a third of a long test collecting garbage, hence GOGC.
 suite=() promtool=prometheus
 [ "${GJALLARHORN_PEERS:-debian}" != newest ] || { suite=(sid) promtool=promtool; }
 unpacked() { "$here/debian.sh" "$1" "${suite[@]}"; }
 case $program in
   prometheus) serve "$(unpacked prometheus)" prometheus "$@" ;;
-  promtool) root=$(unpacked $promtool); exec "$root/usr/bin/promtool" "$@" ;;
+  promtool) root=$(unpacked $promtool); GOGC=${GOGC:-800} exec "$root/usr/bin/promtool" "$@" ;;
   alertmanager) serve "$(unpacked prometheus-alertmanager)" prometheus-alertmanager "$@" ;;
   amtool) root=$(unpacked prometheus-alertmanager); exec "$root/usr/bin/amtool" "$@" ;;
   node_exporter) root=$(unpacked prometheus-node-exporter); exec "$root/usr/bin/prometheus-node-exporter" "$@" ;;

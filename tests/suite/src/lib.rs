@@ -8,6 +8,7 @@
 //! - [`healthy_cluster`]: two weeks of a healthy cluster, in which no alert may fire.
 //! - [`dashboards`]: from their source to Grafana's JSON, and the same contract for them.
 //! - [`quorum`]: the states of a real cluster, and what a stop of each node comes to.
+//! - [`promtool`] and [`phone`]: the rules, Alertmanager and the router in simulated time.
 //! - [`runbook`]: the commands a person is told to run.
 //! - [`webhook`]: what Alertmanager would send. [`trace`]: what strace saw.
 
@@ -15,6 +16,8 @@ pub mod contract;
 pub mod dashboards;
 pub mod healthy_cluster;
 pub mod house;
+pub mod phone;
+pub mod promtool;
 pub mod quorum;
 pub mod runbook;
 pub mod trace;

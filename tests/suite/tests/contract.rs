@@ -26,6 +26,39 @@ fn check_all(check: impl Fn(&Alert) -> Vec<String>) -> Result<()> {
 }
 
 #[test]
+fn the_rule_files_are_made_from_their_sources() -> Result<()> {
+    for set in rules::SETS {
+        let (sources, made) = (folder().join("source").join(set), folder().join(set));
+        assert_eq!(tree::files(&sources, ".yaml")?, tree::files(&made, ".yaml")?);
+        for file in tree::files(&sources, ".yaml")? {
+            let fresh = gjallarhorn_rules::compile(&tree::read(&sources.join(&file))?)?;
+            let name = file.display();
+            assert!(
+                fresh == tree::read(&made.join(&file))?,
+                "{set}/{name} is outdated: cargo run -p gjallarhorn-rules"
+            );
+        }
+    }
+    Ok(())
+}
+
+/// The definition of PrometheusRule in the addon `observability` of MicroK8s 1.32 (operator 0.63) refuses all other keys.
+#[test]
+fn the_rules_have_only_keys_that_an_old_operator_knows() -> Result<()> {
+    let mut keys = BTreeSet::new();
+    for set in rules::SETS.iter().map(|set| folder().join(set)) {
+        for file in tree::files(&set, ".yaml")? {
+            let file: serde_json::Value = yaml_serde::from_str(&tree::read(&set.join(file))?)?;
+            let groups = file["groups"].as_array().into_iter().flatten();
+            let rules = groups.clone().filter_map(|group| group["rules"].as_array()).flatten();
+            keys.extend(groups.chain(rules).filter_map(|one| one.as_object()).flat_map(|one| one.keys().cloned()));
+        }
+    }
+    assert_eq!(Vec::from_iter(keys), ["alert", "annotations", "expr", "for", "labels", "name", "record", "rules"]);
+    Ok(())
+}
+
+#[test]
 fn every_alert_uses_known_metrics_and_labels() -> Result<()> {
     let metrics = KnownMetrics::of_checkout()?;
     check_all(|alert| alerts::check_queries(alert, &metrics))

@@ -5,14 +5,13 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads which messages came when")]
 
-mod delivery;
 mod evaluation;
 mod household;
 
 use anyhow::{Result, ensure};
 use gjallarhorn_engine::Severity;
+use gjallarhorn_suite::phone::{Message, Phone};
 
-use delivery::{Message, Phone};
 use evaluation::evaluate;
 use household::{DAY, HOUR, Household};
 
@@ -99,14 +98,14 @@ fn nothing_rings_at_night_and_nothing_is_critical_in_quiet_weeks() -> Result<()>
     let mut phone = Phone::new(0)?;
     let mut now = 0;
     for start in (0..days * DAY).step_by(7 * DAY as usize) {
-        phone.receive(&evaluation, now..start + 10 * HOUR)?;
-        phone.maintain("odin", start + 10 * HOUR, start + 10 * HOUR + 30);
+        evaluation.send(&mut phone, now..start + 10 * HOUR)?;
+        phone.maintain("odin", 30 * 60);
         now = start + 10 * HOUR;
     }
-    let messages = phone.receive(&evaluation, now..days * DAY)?;
+    let messages = evaluation.send(&mut phone, now..days * DAY)?;
     print(messages);
     let is_wrong = |message: &&Message| {
-        let hour = message.minute % DAY / HOUR;
+        let hour = message.second / 60 % DAY / HOUR;
         message.severity == Severity::Critical || message.rings && !(7..22).contains(&hour)
     };
     let wrong: Vec<_> = messages.iter().filter(is_wrong).collect();
@@ -156,7 +155,7 @@ fn each_fault_is_one_message_that_lists_its_consequences() -> Result<()> {
         hosts.iter().filter(|(_, page)| page.is_none()).for_each(|(host, _)| house.stop(host, HOUR..3 * HOUR));
         let evaluation = evaluate(&house)?;
         let mut phone = Phone::new(12)?;
-        let messages = phone.receive(&evaluation, 0..3 * HOUR)?;
+        let messages = evaluation.send(&mut phone, 0..3 * HOUR)?;
         let alerts: Vec<&str> = evaluation.annotations.keys().map(|labels| labels["alertname"].as_str()).collect();
         println!("\n{name}: {}", alerts.join(", "));
         print(messages);
@@ -171,7 +170,8 @@ fn each_fault_is_one_message_that_lists_its_consequences() -> Result<()> {
 }
 
 fn print(messages: &[Message]) {
-    for Message { minute, rings, line, .. } in messages {
+    for Message { second, rings, line, .. } in messages {
+        let minute = second / 60;
         let (day, hour, minute) = (minute / DAY, minute % DAY / HOUR, minute % HOUR);
         println!("{day:>3} {hour:02}:{minute:02} {} {line}", if *rings { "rings" } else { "     " });
     }

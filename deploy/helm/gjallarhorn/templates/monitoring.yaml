@@ -29,7 +29,7 @@ spec:
         {{- else }}
         - {targetLabel: instance, replacement: {{ $.Values.quorum.cluster }}}
         {{- end }}
-        # The series must go on in the next pod. Otherwise an alert of the old one fires for another hour.
+        # The series must go on in the next pod. Otherwise each restart would begin new ones.
         - {action: labeldrop, regex: container|endpoint|namespace|pod}
 {{- end }}
 {{- end }}
@@ -53,7 +53,7 @@ spec:
   groups:
     {{- range ($.Files.Get $path | fromYaml).groups }}
     {{- $rules := list }}
-    {{- range .rules }}{{ if not (has (.alert | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
+    {{- range .rules }}{{ if not (has (.alert | default .labels.alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
     {{- if $rules }}
     - {{- set . "rules" $rules | toYaml | nindent 6 }}
     {{- end }}

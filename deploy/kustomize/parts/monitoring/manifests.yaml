@@ -22,7 +22,7 @@ spec:
         - targetLabel: job
           replacement: gjallarhorn-exporter
         - {sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: instance}
-        # The series must go on in the next pod. Otherwise an alert of the old one fires for another hour.
+        # The series must go on in the next pod. Otherwise each restart would begin new ones.
         - {action: labeldrop, regex: container|endpoint|namespace|pod}
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -48,7 +48,7 @@ spec:
         - targetLabel: job
           replacement: gjallarhorn-exporter-quorum
         - {sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: instance}
-        # The series must go on in the next pod. Otherwise an alert of the old one fires for another hour.
+        # The series must go on in the next pod. Otherwise each restart would begin new ones.
         - {action: labeldrop, regex: container|endpoint|namespace|pod}
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -74,7 +74,7 @@ spec:
         - targetLabel: job
           replacement: gjallarhorn-router
         - {sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: instance}
-        # The series must go on in the next pod. Otherwise an alert of the old one fires for another hour.
+        # The series must go on in the next pod. Otherwise each restart would begin new ones.
         - {action: labeldrop, regex: container|endpoint|namespace|pod}
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -92,12 +92,399 @@ spec:
     -
       name: gjallarhorn-backup
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-backup"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-backup
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            time() - (backup_last_success_timestamp_seconds > 0)
+            and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
+            unless on (job, instance, target, item) backup_paused == 1
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, target, item) (
+              last_over_time(gjallarhorn:alert:value{alertname="BackupOverdue",severity="critical"}[1d])
+              and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
+              unless on (job, instance, target, item) backup_paused == 1
+            )
+            and on (job, instance, target, item) (
+              gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="BackupOverdue",severity="critical"}[1d]) >= 3600
+            ),
+            "alert_id", "/", "job", "instance", "target", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
+            and on (job, instance, target, item) (
+              backup_last_success_timestamp_seconds > 0
+              and on (job, instance, target, item) backup_deadline_timestamp_seconds >= time()
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info
+            or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) (
+              backup_paused == 1
+              or backup_last_success_timestamp_seconds unless on (job, instance, target, item) backup_deadline_timestamp_seconds
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupOverdue
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            time() - backup_first_seen_timestamp_seconds
+            and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
+            and on (job, instance, target, item) backup_deadline_timestamp_seconds
+            unless on (job, instance, target, item) backup_paused == 1
+            and on (job, instance, target, item) backup_lost_total == 0
+            and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, target, item) (
+              time() - backup_first_seen_timestamp_seconds
+              and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
+              and on (job, instance, target, item) backup_deadline_timestamp_seconds
+              unless on (job, instance, target, item) backup_paused == 1
+            )
+            and on (job, instance, target, item) (
+              gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="BackupNeverSucceeded",severity="warning"}[1d]) >= 3600
+            ),
+            "alert_id", "/", "job", "instance", "target", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
+            and on (job, instance, target, item) (
+              backup_last_success_timestamp_seconds > 0
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info
+            or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) (
+              backup_paused == 1
+              or backup_last_success_timestamp_seconds unless on (job, instance, target, item) backup_deadline_timestamp_seconds
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupNeverSucceeded
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            (
+              backup_last_files == 0
+              or
+              (backup_last_size_bytes == 0 unless on (job, instance, target, item) backup_last_files)
+            )
+            and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, target, item) (
+              last_over_time(gjallarhorn:alert:value{alertname="BackupEmpty",severity="critical"}[1d])
+              and on (job, instance, target, item) backup_last_result{result=~"partial|failed"} == 1
+            )
+            and on (job, instance, target, item) gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"},
+            "alert_id", "/", "job", "instance", "target", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"}
+            and on (job, instance, target, item) (
+              (backup_last_files or backup_last_size_bytes)
+              and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupEmpty
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            backup_last_result{result=~"partial|failed"} == 1,
+            "alert_id", "/", "job", "instance", "target", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupIncomplete",severity="warning"}
+            and on (job, instance, target, item) (
+              backup_last_result
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupIncomplete",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupIncomplete
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            floor(100 * (
+              (backup_last_files > 0) / (backup_usual_files > 0) < 50 / 100
+              or
+              (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) < 50 / 100
+            ))
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, target, item) (
+              last_over_time(gjallarhorn:alert:value{alertname="BackupShrunk",severity="warning"}[1d])
+              and on (job, instance, target, item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)
+            )
+            and on (job, instance, target, item) gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"},
+            "alert_id", "/", "job", "instance", "target", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"}
+            and on (job, instance, target, item) (
+              (backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupShrunk
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            backup_last_success_timestamp_seconds == 0
+            and on (job, instance, target, item) backup_lost_total > 0
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, target, item) (
+              backup_last_success_timestamp_seconds == 0
+            )
+            and on (job, instance, target, item) (
+              gjallarhorn:alert:open{alertname="BackupLost",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="BackupLost",severity="critical"}[1d]) >= 300
+            ),
+            "alert_id", "/", "job", "instance", "target", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupLost",severity="critical"}
+            and on (job, instance, target, item) (
+              backup_last_success_timestamp_seconds
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupLost",severity="critical"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupLost
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            increase(backup_lost_total[1d]) > 0
+            and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, target, item) (
+              backup_last_success_timestamp_seconds == 0
+              unless on (job, instance, target, item) ALERTS{alertname="BackupLost",severity="critical"}
+            )
+            and on (job, instance, target, item) (
+              gjallarhorn:alert:open{alertname="BackupLost",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="BackupLost",severity="warning"}[1d]) >= 300
+            ),
+            "alert_id", "/", "job", "instance", "target", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupLost",severity="warning"}
+            and on (job, instance, target, item) (
+              backup_lost_total
+              and on (job, instance, target, item) backup_last_success_timestamp_seconds
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupLost",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupLost
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            label_replace(
+              max by (job, instance, item, state) (
+                gjallarhorn_source_state{role="backup",source!="targets",state!~"ok|absent"} == 1
+                or
+                (
+                  gjallarhorn_source_state{role="backup",source!="targets",state="absent"} == 1
+                  unless on (job, instance, source, item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+                )
+              ),
+              "target", "$1", "item", "(.*)"
+            ),
+            "alert_id", "/", "job", "instance", "item"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupUnreadable",severity="warning"}
+            and on (job, instance, item) (
+              gjallarhorn_source_state{role="backup",source!="targets"} == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupUnreadable",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupUnreadable
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            backup_store_available == 0,
+            "alert_id", "/", "job", "instance", "target", "store"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupStoreUnavailable",severity="warning"}
+            and on (job, instance, target, store) (
+              backup_store_available
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="BackupStoreUnavailable",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, target) backup_target_info
+            or gjallarhorn:alert:open{alertname="BackupStoreUnavailable",severity="warning"} and on (job, instance, target) backup_store_available,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupStoreUnavailable
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-backup"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-backup"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-backup"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-backup
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-backup"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-backup"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-backup"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-backup
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-backup"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-backup"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-backup"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-backup"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-backup"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-backup
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-backup"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-backup"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-backup",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-backup"}
+        labels:
+          alert_group: gjallarhorn-backup
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-backup
+        record: gjallarhorn:alert:evaluated
       - alert: BackupOverdue
         annotations:
           action: 'See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort
             $labels.instance }}. Then start the backup by hand and read its output.'
           description: If the data is lost now, everything since the last good backup is
             lost with it.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupOverdue",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupOverdue",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupOverdue/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}overdue backup alert cleared'
           runbook_url: /runbooks/BackupOverdue
@@ -111,12 +498,12 @@ spec:
             $labels.instance $labels.target $labels.item) }}, due every {{ template "span"
             .Value }}{{ end }} {{- with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])`
             $labels.instance $labels.target) }} ({{ (first .).Labels.kind }}){{ end }}'
-        expr: time() - (last_over_time(backup_last_success_timestamp_seconds[1h]) > 0) and
-          on (job, instance, target, item) last_over_time(backup_deadline_timestamp_seconds[1h])
-          < time() unless on (job, instance, target, item) last_over_time(backup_paused[1h])
-          == 1
-        for: 1h
+        expr: |-
+          gjallarhorn:alert:value{alertname="BackupOverdue",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="BackupOverdue",severity="critical"} >= 3600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: BackupNeverSucceeded
         annotations:
@@ -125,6 +512,10 @@ spec:
             }}.
           description: This backup is in the exporter's configuration, and not one good
             copy of it was found.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupNeverSucceeded",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupNeverSucceeded",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupNeverSucceeded/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}missing backup alert cleared'
           runbook_url: /runbooks/BackupNeverSucceeded
@@ -135,14 +526,12 @@ spec:
             }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }} {{ end
             }}never succeeded since it was set up {{ template "span" $value }} ago. Start
             it by hand'
-        expr: time() - last_over_time(backup_first_seen_timestamp_seconds[1h]) and on (job,
-          instance, target, item) last_over_time(backup_last_success_timestamp_seconds[1h])
-          == 0 and on (job, instance, target, item) last_over_time(backup_lost_total[1h])
-          == 0 and on (job, instance, target, item) last_over_time(backup_deadline_timestamp_seconds[1h])
-          < time() unless on (job, instance, target, item) last_over_time(backup_paused[1h])
-          == 1
-        for: 1h
+        expr: |-
+          gjallarhorn:alert:value{alertname="BackupNeverSucceeded",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="BackupNeverSucceeded",severity="warning"} >= 3600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: BackupEmpty
         annotations:
@@ -150,6 +539,10 @@ spec:
             it. Then start the backup by hand. Do not delete older backups until then.
           description: The backup tool reported success, but there is nothing to restore
             from the newest backup. Clean-up jobs may soon delete the last good one.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupEmpty",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupEmpty",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupEmpty/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}empty backup alert cleared'
           runbook_url: /runbooks/BackupEmpty
@@ -161,35 +554,45 @@ spec:
             | first | value | humanize1024 }}B {{- else }}nothing in it{{ end }}{{ end }}).
             Is its folder mounted?'
         expr: |-
-          (
-            last_over_time(backup_last_files[1h]) == 0
-            or
-            (last_over_time(backup_last_size_bytes[1h]) == 0 unless on (job, instance, target, item) last_over_time(backup_last_files[1h]))
-          ) and on (job, instance, target, item) last_over_time(backup_last_result{result=~"ok|warning"}[1h]) == 1
+          gjallarhorn:alert:value{alertname="BackupEmpty",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="BackupEmpty",severity="critical"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: BackupIncomplete
         annotations:
           action: Read the log of the backup job for the first error, and start it again.
-          description: '{{ if eq $labels.result "failed" }}Nothing can be restored from
-            the newest backup.{{ else }}Some files or volumes are missing in the newest
-            backup.{{ end }} Older ones are not affected.'
+          description: '{{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}
+            == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result
+            }}{{ end -}} {{ if eq $result "failed" }}Nothing can be restored from the newest
+            backup.{{ else }}Some files or volumes are missing in the newest backup.{{ end
+            }} Older ones are not affected.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupIncomplete",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupIncomplete",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupIncomplete",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupIncomplete/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}incomplete backup alert cleared'
           runbook_url: /runbooks/BackupIncomplete
           summary: '{{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }} {{-
             if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0
             }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }} {{- range query (printf "floor(vector(%f)
-            / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}} {{ $labels.target
-            }}: last backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…"
-            . }}{{ end }} {{ if eq $labels.result "failed" }}failed{{ else }}is incomplete{{
-            end }} {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])
+            / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}} {{ $result
+            := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"}
+            == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result
+            }}{{ end -}} {{ $labels.target }}: last backup{{ with $labels.item }} of {{
+            reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} {{ if eq $result "failed"
+            }}failed{{ else }}is incomplete{{ end }} {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h])
             > 0)` $labels.instance $labels.target $labels.item) -}} , the last good one
             is {{ template "span" (. | first | value) }} old {{- else }}. Read the log of
             its job{{ end }}'
-        expr: last_over_time(backup_last_result{result=~"partial|failed"}[1h]) == 1
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="BackupIncomplete",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="BackupIncomplete",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: BackupShrunk
         annotations:
@@ -197,6 +600,10 @@ spec:
             stripPort $labels.instance }}. If you deleted data on purpose, the alert ends
             after four more backups.'
           description: Much of what was in the backups before is missing in the newest one.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupShrunk",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupShrunk",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupShrunk/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}shrunken backup alert cleared'
           runbook_url: /runbooks/BackupShrunk
@@ -204,12 +611,11 @@ spec:
             "^(.{28}).{3,}$" "$1…" . }}{{ end }} has only {{ $value }} % of what is usual.
             Is something not mounted?'
         expr: |-
-          floor(100 * (
-            (last_over_time(backup_last_files[1h]) > 0) / (last_over_time(backup_usual_files[1h]) > 0) < 0.5
-            or
-            (last_over_time(backup_last_size_bytes[1h]) > 0) / (last_over_time(backup_usual_size_bytes[1h]) > 0) < 0.5
-          ))
+          gjallarhorn:alert:value{alertname="BackupShrunk",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="BackupShrunk",severity="warning"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: BackupLost
         annotations:
@@ -218,6 +624,10 @@ spec:
           description: Backups that were there are not there any more. Clean-up jobs keep
             the newest one, so this was a person, a mistake in a script, or somebody who
             should not have access.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupLost",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupLost",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupLost",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupLost/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
@@ -231,10 +641,12 @@ spec:
             deleted, the last good one is {{ template "span" (. | first | value) }} old
             {{- else }}all good backups{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}{{ end }} are GONE. Who deleted them?{{ end }}'
-        expr: last_over_time(backup_last_success_timestamp_seconds[1h]) == 0 and on (job,
-          instance, target, item) last_over_time(backup_lost_total[1h]) > 0
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="BackupLost",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="BackupLost",severity="critical"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: BackupLost
         annotations:
@@ -243,6 +655,10 @@ spec:
           description: Backups that were there are not there any more. Clean-up jobs keep
             the newest one, so this was a person, a mistake in a script, or somebody who
             should not have access.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupLost",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupLost",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupLost",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupLost/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}, {{ end }}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
@@ -256,10 +672,12 @@ spec:
             deleted, the last good one is {{ template "span" (. | first | value) }} old
             {{- else }}all good backups{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$"
             "$1…" . }}{{ end }} are GONE. Who deleted them?{{ end }}'
-        expr: increase(backup_lost_total[1d]) > 0 and on (job, instance, target, item) last_over_time(backup_last_success_timestamp_seconds[1h])
-          > 0
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="BackupLost",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="BackupLost",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: BackupUnreadable
         annotations:
@@ -268,38 +686,42 @@ spec:
           description: The exporter cannot read where the backups of {{ $labels.target }}
             are. They may be fine. If this lasts until the next one is due, it counts as
             overdue.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupUnreadable",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupUnreadable",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupUnreadable",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupUnreadable/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: unreadable backups alert cleared'
           runbook_url: /runbooks/BackupUnreadable
-          summary: '{{ $labels.target }}: cannot see its backups ({{ $labels.state }}).
-            Run gjallarhorn-exporter explain backup on {{ stripPort $labels.instance }}'
+          summary: '{{ $state := $labels.state }}{{ range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}
+            == 1` $labels.instance $labels.item) }}{{ $state = .Labels.state }}{{ end -}}
+            {{ $labels.target }}: cannot see its backups ({{ $state }}). Run gjallarhorn-exporter
+            explain backup on {{ stripPort $labels.instance }}'
         expr: |-
-          label_replace(
-            max by (job, instance, item, state) (
-              gjallarhorn_source_state{role="backup",source!="targets",state!~"ok|absent"} == 1
-              or
-              (
-                gjallarhorn_source_state{role="backup",source!="targets",state="absent"} == 1
-                unless on (job, instance, source, item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
-              )
-            ),
-            "target", "$1", "item", "(.*)"
-          )
-        for: 1h
-        keep_firing_for: 15m
+          gjallarhorn:alert:value{alertname="BackupUnreadable",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="BackupUnreadable",severity="warning"} >= 3600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: BackupStoreUnavailable
         annotations:
           action: 'Read the reason: `gjallarhorn-exporter explain backup` on {{ stripPort
             $labels.instance }}, or `velero backup-location get`.'
           description: Backups cannot be made or restored until the storage is available.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupStoreUnavailable",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupStoreUnavailable",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupStoreUnavailable",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupStoreUnavailable/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: {{ $labels.store }}, unavailable storage alert cleared'
           runbook_url: /runbooks/BackupStoreUnavailable
           summary: '{{ $labels.target }}: Velero cannot use its storage {{ $labels.store
             }}, the next backup will fail. Is the server up?'
-        expr: last_over_time(backup_store_available[1h]) == 0
-        for: 15m
+        expr: |-
+          gjallarhorn:alert:value{alertname="BackupStoreUnavailable",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="BackupStoreUnavailable",severity="warning"} >= 900
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -317,24 +739,157 @@ spec:
     -
       name: gjallarhorn-hosts
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-hosts"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-hosts
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            min by (job, instance, device) (
+              node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
+              and node_filesystem_avail_bytes / node_filesystem_size_bytes < 10 / 100
+            ) < 2
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, device) (
+              min by (job, instance, device) (
+                node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
+                and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * 10 / 100
+              ) < 1.1 * 2
+            )
+            and on (job, instance, device) (
+              gjallarhorn:alert:open{alertname="HostDiskFull",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="HostDiskFull",severity="critical"}[1d]) >= 300
+            ),
+            "alert_id", "/", "job", "instance", "device"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="HostDiskFull",severity="critical"}
+            and on (job, instance, device) (
+              node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs"} and node_filesystem_size_bytes
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskFull
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            group by (job, instance, device) (
+              smartctl_device_smart_status == 0
+              or floor(smartctl_device_critical_warning / 4) % 4 > 0
+              or smartctl_device_available_spare < smartctl_device_available_spare_threshold
+            ),
+            "alert_id", "/", "job", "instance", "device"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="DiskFailing",severity="warning"}
+            and on (job, instance, device) (
+              smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: DiskFailing
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-hosts"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-hosts"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-hosts"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-hosts
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-hosts"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-hosts"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-hosts"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-hosts
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-hosts"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-hosts"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-hosts"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-hosts"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-hosts"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-hosts
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-hosts"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-hosts"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-hosts",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-hosts"}
+        labels:
+          alert_group: gjallarhorn-hosts
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-hosts
+        record: gjallarhorn:alert:evaluated
       - alert: HostDiskFull
         annotations:
           action: 'Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe
             to shorten: `sudo journalctl --vacuum-size=200M`.'
           description: Databases and logs cannot write to a full disk ({{ $labels.device
             }}). MicroK8s stops pods when less than 1 GiB is free.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="HostDiskFull",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="HostDiskFull",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="HostDiskFull",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} HostDiskFull/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: full disk alert cleared'
           runbook_url: /runbooks/HostDiskFull
           summary: '{{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB
             left on the system disk, programs fail when it is full. Delete files'
         expr: |-
-          min by (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.1
-          ) < 2
-        for: 5m
-        keep_firing_for: 15m
+          gjallarhorn:alert:value{alertname="HostDiskFull",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="HostDiskFull",severity="critical"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: DiskFailing
         annotations:
@@ -344,20 +899,21 @@ spec:
             the serial number {{ .serial_number }}.{{ end }}{{ end }}
           description: Disks that report this often stop within days or weeks. In a ZFS
             pool, the other disks still have the data.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="DiskFailing",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="DiskFailing",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="DiskFailing",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} DiskFailing/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: disk {{ $labels.device }}, failing disk
             alert cleared'
           runbook_url: /runbooks/DiskFailing
           summary: '{{ stripPort $labels.instance }}: disk {{ $labels.device }} reports
             that it is failing. Check its backup, then replace it'
         expr: |-
-          group by (job, instance, device) (
-            smartctl_device_smart_status == 0
-            or floor(smartctl_device_critical_warning / 4) % 4 > 0
-            or smartctl_device_available_spare < smartctl_device_available_spare_threshold
-          )
-        for: 5m
-        keep_firing_for: 1h
+          gjallarhorn:alert:value{alertname="DiskFailing",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="DiskFailing",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -375,6 +931,375 @@ spec:
     -
       name: gjallarhorn-house
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-house"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-house
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            time() - house_filesystem_last_error_timestamp_seconds < 86400,
+            "alert_id", "/", "job", "instance", "device"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="DiskErrors",severity="warning"}
+            and on (job, instance, device) (
+              house_filesystem_last_error_timestamp_seconds or house_filesystem_errors
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: DiskErrors
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            house_ecc_reported == 0,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="EccNotReported",severity="warning"}
+            and on (job, instance) (
+              house_ecc_reported
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: EccNotReported
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (ups) (
+              house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
+            ) == 1
+            unless on (ups) house_ups_status{status="CAL"} == 1,
+            "alert_id", "/", "ups"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="MainsLost",severity="critical"}
+            and on (ups) (
+              house_ups_status or network_ups_tools_ups_status or nut_ups_status
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: MainsLost
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (ups) (
+              house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}
+            ) == 1
+            and
+            max by (ups) (
+              house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
+            ) == 1,
+            "alert_id", "/", "ups"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="UpsBatteryLow",severity="critical"}
+            and on (ups) (
+              house_ups_status or network_ups_tools_ups_status or nut_ups_status
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsBatteryLow
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (ups) (
+              house_ups_status{status="RB"} or network_ups_tools_ups_status{flag="RB"} or nut_ups_status{status="RB"}
+            ) == 1,
+            "alert_id", "/", "ups"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="UpsBatteryOld",severity="warning"}
+            and on (ups) (
+              house_ups_status or network_ups_tools_ups_status or nut_ups_status
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsBatteryOld
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            house_ups_up == 0,
+            "alert_id", "/", "job", "instance", "ups"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="UpsSilent",severity="warning"}
+            and on (job, instance, ups) (
+              house_ups_up
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="UpsSilent",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: UpsSilent
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
+            unless
+            max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1,
+            "alert_id", "/"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="GatewayDown",severity="warning"}
+            and on () (
+              max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) or max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: GatewayDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
+            unless
+            max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
+            # Once the alert fires, this keeps it firing.
+            or on () (
+              max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
+            )
+            and on () (
+              gjallarhorn:alert:open{alertname="InternetDown",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="InternetDown",severity="warning"}[1d]) >= 300
+            ),
+            "alert_id", "/"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="InternetDown",severity="warning"}
+            and on () (
+              max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: InternetDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
+            and
+            max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
+            # Once the alert fires, this keeps it firing.
+            or on () (
+              max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
+            )
+            and on () (
+              gjallarhorn:alert:open{alertname="DnsDown",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="DnsDown",severity="warning"}[1d]) >= 180
+            ),
+            "alert_id", "/"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="DnsDown",severity="warning"}
+            and on () (
+              max(house_probe_success{layer="dns"} or probe_success{layer="dns"})
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: DnsDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (target) (
+              house_probe_success{layer="web"}
+              or
+              label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+            ) == 0
+            unless on ()
+            min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
+            # Once the alert fires, this keeps it firing.
+            or on (target) (
+              max by (target) (
+                house_probe_success{layer="web"}
+                or
+                label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+              ) == 0
+            )
+            and on (target) (
+              gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="WebsiteDown",severity="warning"}[1d]) >= 600
+            ),
+            "alert_id", "/", "target"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning"}
+            and on (target) (
+              max by (target) (
+                house_probe_success{layer="web"}
+                or
+                label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+              )
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning"}
+            and on () (house_probe_success or probe_success)
+            unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
+            unless on (target) max by (target) (
+              house_probe_success{layer="web"}
+              or
+              label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: WebsiteDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (target) (
+              house_certificate_expiry_timestamp_seconds
+              or
+              label_replace(probe_ssl_earliest_cert_expiry, "target", "$1", "instance", "(?:https?://)?(.+)")
+            ) / 86400 - time() / 86400 < 7
+            unless on (target) (
+              changes(house_certificate_expiry_timestamp_seconds[4d]) > 0
+              and house_certificate_expiry_timestamp_seconds > time()
+            ),
+            "alert_id", "/", "target"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="WebsiteCertExpiring",severity="warning"}
+            and on (target) (
+              max by (target) (
+                house_certificate_expiry_timestamp_seconds
+                or
+                label_replace(probe_ssl_earliest_cert_expiry, "target", "$1", "instance", "(?:https?://)?(.+)")
+              ) / 86400 - time() / 86400
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="WebsiteCertExpiring",severity="warning"}
+            and on () (house_probe_success or probe_success)
+            unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
+            unless on (target) max by (target) (
+              house_probe_success{layer="web"}
+              or
+              label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+          alertname: WebsiteCertExpiring
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-house"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-house"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-house"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-house
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-house"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-house"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-house"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-house
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-house"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-house"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-house"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-house"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-house"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-house
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-house"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-house"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-house",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-house"}
+        labels:
+          alert_group: gjallarhorn-house
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-house
+        record: gjallarhorn:alert:evaluated
       - alert: DiskErrors
         annotations:
           action: 'Copy what you need from it first: `lsblk /dev/{{ $labels.device }}` shows
@@ -382,13 +1307,21 @@ spec:
             the disk or SD card.'
           description: The file system found damaged data within the last day. Many systems
             then stop all writing, although the disk still looks writable.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="DiskErrors",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="DiskErrors",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="DiskErrors",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} DiskErrors/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: disk {{ $labels.device }}, errors alert
             cleared'
           runbook_url: /runbooks/DiskErrors
           summary: '{{ stripPort $labels.instance }}: disk {{ $labels.device }} has errors,
             it may be read-only now. Save its data and replace it'
-        expr: time() - house_filesystem_last_error_timestamp_seconds < 86400
+        expr: |-
+          gjallarhorn:alert:value{alertname="DiskErrors",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="DiskErrors",severity="warning"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: EccNotReported
         annotations:
@@ -398,13 +1331,20 @@ spec:
           description: The memory has ECC, which corrects errors. Without the driver the
             kernel reports none of them, neither those that were corrected nor those that
             were not.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="EccNotReported",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="EccNotReported",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="EccNotReported",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} EccNotReported/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: memory driver alert cleared'
           runbook_url: /runbooks/EccNotReported
           summary: '{{ stripPort $labels.instance }}: nobody would notice a failing memory
             module, its driver is missing. Load the EDAC driver'
-        expr: house_ecc_reported == 0
-        for: 1h
+        expr: |-
+          gjallarhorn:alert:value{alertname="EccNotReported",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="EccNotReported",severity="warning"} >= 3600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: MainsLost
         annotations:
@@ -413,50 +1353,61 @@ spec:
             poweroff`.'
           description: The UPS supplies its devices from the battery. When that is empty,
             they stop without a warning.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="MainsLost",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="MainsLost",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="MainsLost",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} MainsLost/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ or $labels.ups "UPS" }}: power cut alert cleared'
           runbook_url: /runbooks/MainsLost
           summary: '{{ or $labels.ups "UPS" }}: power cut {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q})
             / 60` $labels.ups) }}, the battery lasts {{ printf "%.0f" (first .).Value }}
             min {{- else }}, running on battery{{ end }}. Shut down what can wait'
         expr: |-
-          max by (ups) (
-            house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
-          ) == 1 unless on (ups) house_ups_status{status="CAL"} == 1
-        for: 30s
+          gjallarhorn:alert:value{alertname="MainsLost",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="MainsLost",severity="critical"} >= 30
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: UpsBatteryLow
         annotations:
           action: 'Shut down every server that the UPS supplies, those with disks first:
             `systemctl poweroff`.'
           description: There is no mains power, and the battery lasts only for a few minutes.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="UpsBatteryLow",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="UpsBatteryLow",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="UpsBatteryLow",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} UpsBatteryLow/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ or $labels.ups "UPS" }}: low battery alert cleared'
           runbook_url: /runbooks/UpsBatteryLow
           summary: '{{ or $labels.ups "UPS" }}: battery nearly empty, everything on it stops
             within minutes. Shut down now'
         expr: |-
-          max by (ups) (
-            house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}
-          ) == 1 and max by (ups) (
-            house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
-          ) == 1
+          gjallarhorn:alert:value{alertname="UpsBatteryLow",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="UpsBatteryLow",severity="critical"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: UpsBatteryOld
         annotations:
           action: 'Order the battery for this model; most can be replaced while the UPS
             runs. Then start a test: `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.'
           description: The UPS has tested its battery and asks for a new one.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="UpsBatteryOld",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="UpsBatteryOld",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="UpsBatteryOld",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} UpsBatteryOld/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ or $labels.ups "UPS" }}: worn battery alert cleared'
           runbook_url: /runbooks/UpsBatteryOld
           summary: '{{ or $labels.ups "UPS" }}: battery is worn out, the next power cut
             stops everything. Order a new one'
         expr: |-
-          max by (ups) (
-            house_ups_status{status="RB"} or network_ups_tools_ups_status{flag="RB"} or nut_ups_status{status="RB"}
-          ) == 1
-        for: 1h
+          gjallarhorn:alert:value{alertname="UpsBatteryOld",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="UpsBatteryOld",severity="warning"} >= 3600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: UpsSilent
         annotations:
@@ -465,27 +1416,39 @@ spec:
             again helps.'
           description: Its server (NUT) does not answer or has no current data. It is unknown
             whether there is mains power.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="UpsSilent",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="UpsSilent",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="UpsSilent",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} UpsSilent/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.ups }}: silent UPS alert cleared'
           runbook_url: /runbooks/UpsSilent
           summary: '{{ $labels.ups }}: UPS cannot be read, a power cut would go unnoticed.
             Check its USB cable'
-        expr: house_ups_up == 0
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="UpsSilent",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="UpsSilent",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: GatewayDown
         annotations:
           action: Look at the router's lights, then unplug it for ten seconds. If it runs,
             check the cable between it and the switch.
           description: Neither the router nor anything outside of the house answers.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="GatewayDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="GatewayDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="GatewayDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} GatewayDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: 'home: router alert cleared'
           runbook_url: /runbooks/GatewayDown
           summary: 'home: the router does not answer, nothing gets in or out. Restart it'
-        expr: max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"})
-          == 0 unless max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
-          == 1
-        for: 3m
+        expr: |-
+          gjallarhorn:alert:value{alertname="GatewayDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="GatewayDown",severity="warning"} >= 180
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: InternetDown
         annotations:
@@ -493,15 +1456,20 @@ spec:
             ask the provider about an outage.
           description: Backups to other places, certificates and updates have to wait, and
             so do these messages.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="InternetDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="InternetDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="InternetDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} InternetDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: 'home: internet alert cleared'
           runbook_url: /runbooks/InternetDown
           summary: 'home: no internet, nothing outside of the house answers. Check the modem,
             then call the provider'
-        expr: max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
-          == 0 unless max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"})
-          == 0
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="InternetDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="InternetDown",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: DnsDown
         annotations:
@@ -509,39 +1477,50 @@ spec:
             another one: 9.9.9.9.'
           description: 'For most programs this is the same as no internet: websites do not
             open, and images are not pulled.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="DnsDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="DnsDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="DnsDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} DnsDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: 'home: DNS alert cleared'
           runbook_url: /runbooks/DnsDown
           summary: 'home: names are not resolved, the internet itself works. Restart the
             DNS server (router, Pi-hole)'
-        expr: max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0 and
-          max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
-          == 1
-        for: 3m
+        expr: |-
+          gjallarhorn:alert:value{alertname="DnsDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="DnsDown",severity="warning"} >= 180
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: WebsiteDown
         annotations:
           action: 'See how it fails: `curl -vk https://{{ $labels.target }}`. An error 502
             or 503 comes from the ingress: its pod does not run.'
           description: It does not answer, or answers with an error.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="WebsiteDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="WebsiteDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} WebsiteDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: website alert cleared'
           runbook_url: /runbooks/WebsiteDown
           summary: '{{ $labels.target }}: website does not work, internet and DNS do. Check
             its pod and the ingress'
         expr: |-
-          max by (target) (
-            house_probe_success{layer="web"}
-            or
-            label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
-          ) == 0 unless on () min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
-        for: 10m
+          gjallarhorn:alert:value{alertname="WebsiteDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="WebsiteDown",severity="warning"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: WebsiteCertExpiring
         annotations:
           action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager,
             `certbot renew` without.'
           description: Certificates are renewed weeks before their end. This one was not.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="WebsiteCertExpiring",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="WebsiteCertExpiring",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="WebsiteCertExpiring",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} WebsiteCertExpiring/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.target }}: certificate alert cleared'
           runbook_url: /runbooks/WebsiteCertExpiring
           summary: '{{ $labels.target }}: certificate {{- if le $value 0.0 }} has expired,
@@ -549,16 +1528,11 @@ spec:
             days, then browsers refuse it {{- else }} ends in {{ printf "%.0f" $value }}
             days, then browsers refuse it{{ end }}. Renew it'
         expr: |-
-          max by (target) (
-            house_certificate_expiry_timestamp_seconds
-            or
-            label_replace(probe_ssl_earliest_cert_expiry, "target", "$1", "instance", "(?:https?://)?(.+)")
-          ) / 86400 - time() / 86400 < 7 unless on (target) (
-            changes(house_certificate_expiry_timestamp_seconds[4d]) > 0
-            and house_certificate_expiry_timestamp_seconds > time()
-          )
-        for: 1h
+          gjallarhorn:alert:value{alertname="WebsiteCertExpiring",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="WebsiteCertExpiring",severity="warning"} >= 3600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -576,6 +1550,133 @@ spec:
     -
       name: gjallarhorn-node
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-node"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-node
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            node_conformity_ok{check="swap_off"} == 0,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeSwapOn",severity="warning"}
+            and on (job, instance) (
+              node_conformity_ok{check="swap_off"}
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeSwapOn",severity="warning"}
+            and on (job, instance) node_conformity_info
+            unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeSwapOn
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeHostnameMismatch",severity="warning"}
+            and on (job, instance) (
+              node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}
+              # The check that failed has to be among those that pass.
+              unless on (job, instance) (last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d]) == 0 unless on (job, instance, check) node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeHostnameMismatch",severity="warning"}
+            and on (job, instance) node_conformity_info
+            unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeHostnameMismatch
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-node"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-node"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-node"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-node
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-node"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-node"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-node"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-node
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-node"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-node"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-node"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-node"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-node"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-node
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-node"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-node"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-node",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-node"}
+        labels:
+          alert_group: gjallarhorn-node
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-node
+        record: gjallarhorn:alert:evaluated
       - alert: NodeSwapOn
         annotations:
           action: 'Turn it off: `swapoff -a`. Then remove what turns it on, or it is back
@@ -583,6 +1684,10 @@ spec:
           description: 'Kubernetes does not account for swapped memory: instead of one pod
             being killed, the whole node gets slow. MicroK8s does not refuse to run with
             swap.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="NodeSwapOn",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="NodeSwapOn",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="NodeSwapOn",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} NodeSwapOn/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: swap alert cleared'
           runbook_url: /runbooks/NodeSwapOn
           summary: '{{ $known := query (printf `node_conformity_swap_device_info{instance=%q}
@@ -594,9 +1699,12 @@ spec:
             }} more{{ end }}, {{ end -}} {{ if and $known (ne (first $known).Labels.by "unknown")
             }}brought back by {{ reReplaceAll "_" "-" (first $known).Labels.by }} {{- else
             }}cause unknown{{ end }})'
-        expr: node_conformity_ok{check="swap_off"} == 0
-        for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="NodeSwapOn",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="NodeSwapOn",severity="warning"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: NodeHostnameMismatch
         annotations:
@@ -605,6 +1713,10 @@ spec:
             (runbook).'
           description: Kubernetes knows a node by its name. With two names it registers
             twice, or loses its volumes and certificates.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="NodeHostnameMismatch",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="NodeHostnameMismatch",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="NodeHostnameMismatch",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} NodeHostnameMismatch/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: hostname alert cleared'
           runbook_url: /runbooks/NodeHostnameMismatch
           summary: '{{ stripPort $labels.instance }}: {{- with query (printf `node_conformity_info{instance=%q}`
@@ -616,10 +1728,12 @@ spec:
             is not a valid Kubernetes node name. Rename the host{{ end -}} {{ end }}{{ else
             }} hostname and node name differ. Run gjallarhorn-exporter explain node{{ end
             }}'
-        expr: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
-          == 0
-        for: 15m
+        expr: |-
+          gjallarhorn:alert:value{alertname="NodeHostnameMismatch",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="NodeHostnameMismatch",severity="warning"} >= 900
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -637,22 +1751,206 @@ spec:
     -
       name: gjallarhorn-pi
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-pi"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-pi
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+            or
+            0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"} < 300
+            and gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
+            and on (job, instance) (
+              rpi_throttle_events_total{condition="under_voltage"}
+              or rpi_throttle_active{condition="under_voltage"}
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
+            and on (job, instance) (
+              rpi_throttle_events_total{condition="under_voltage"}
+              or rpi_throttle_active{condition="under_voltage"}
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiUnderVoltage
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance) (
+              max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
+              or rpi_throttle_active{condition=~"throttled|frequency_capped"}
+            ) == 1,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"} < 300
+            and (
+              gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="PiThrottled",severity="warning"}[1d]) >= 120
+            )
+            and on (job, instance) (
+              rpi_throttle_active{condition=~"throttled|frequency_capped"}
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"}
+            and on (job, instance) (
+              rpi_throttle_active{condition=~"throttled|frequency_capped"}
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiThrottled
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+            >= on (job, instance) (
+              min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
+              or on (job, instance)
+              group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
+              or on (job, instance)
+              group by (job, instance) (rpi_temperature_celsius) * 80
+            )
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance) (
+              max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+              >= on (job, instance) (
+                min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
+                or on (job, instance)
+                group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
+                or on (job, instance)
+                group by (job, instance) (rpi_temperature_celsius) * 80
+              ) - 3
+            )
+            and on (job, instance) (
+              gjallarhorn:alert:open{alertname="PiTooHot",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="PiTooHot",severity="warning"}[1d]) >= 60
+            ),
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="PiTooHot",severity="warning"}
+            and on (job, instance) (
+              max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-pi
+          alertname: PiTooHot
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-pi"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-pi"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-pi"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-pi
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-pi"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-pi"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-pi"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-pi
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-pi"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-pi"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-pi"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-pi"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-pi"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-pi
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-pi"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-pi"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-pi",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-pi"}
+        labels:
+          alert_group: gjallarhorn-pi
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-pi
+        record: gjallarhorn:alert:evaluated
       - alert: PiUnderVoltage
         annotations:
           action: 'Use a short, thick cable and the official power supply for this board.
             If it must keep running until then, unplug USB disks: they draw the most power.'
           description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
             to cope; a deeper drop corrupts the SD card or resets the board.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="PiUnderVoltage",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="PiUnderVoltage",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} PiUnderVoltage/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: power supply alert cleared'
           runbook_url: /runbooks/PiUnderVoltage
           summary: '{{ stripPort $labels.instance }}: power supply too weak: {{ if gt $value
             0.0 }}{{ $value }} voltage {{ if eq $value 1.0 }}drop{{ else }}drops{{ end }}
             in 10 min {{- else }}below 4.63 V the whole time{{ end }}. Check cable and charger'
-        expr: floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))
-          > 0 or 0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"}
-          == 0
-        keep_firing_for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="PiUnderVoltage",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="PiUnderVoltage",severity="warning"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: PiThrottled
         annotations:
@@ -660,6 +1958,10 @@ spec:
             check fan, dust and airflow. If not, check the power supply.'
           description: The firmware runs the CPU slower than Linux asks for. Everything
             on this board is slow, and tools such as `top` still show full speed.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="PiThrottled",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="PiThrottled",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="PiThrottled",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} PiThrottled/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: CPU throttling alert cleared'
           runbook_url: /runbooks/PiThrottled
           summary: '{{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})`
@@ -674,12 +1976,11 @@ spec:
             else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)
             }}Clean the fan and vents {{- else }}Add a fan or improve airflow{{ end }}'
         expr: |-
-          max by (job, instance) (
-            max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
-          ) == 1
-        for: 2m
-        keep_firing_for: 5m
+          gjallarhorn:alert:value{alertname="PiThrottled",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="PiThrottled",severity="warning"} >= 120
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: PiTooHot
         annotations:
@@ -687,6 +1988,10 @@ spec:
             `top`.'
           description: The CPU is at its temperature limit and runs as slowly as it can.
             At 110 °C the board switches itself off.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="PiTooHot",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="PiTooHot",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="PiTooHot",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} PiTooHot/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: CPU temperature alert cleared'
           runbook_url: /runbooks/PiTooHot
           summary: '{{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }}
@@ -695,16 +2000,11 @@ spec:
             > 0` $labels.instance) }}Clean the fan and vents {{- else }}Add a fan or improve
             airflow{{ end }}'
         expr: |-
-          max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= on (job, instance) (
-            min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
-            or on (job, instance)
-            group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
-            or on (job, instance)
-            group by (job, instance) (rpi_temperature_celsius) * 80
-          )
-        for: 1m
-        keep_firing_for: 5m
+          gjallarhorn:alert:value{alertname="PiTooHot",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="PiTooHot",severity="warning"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -722,6 +2022,121 @@ spec:
     -
       name: gjallarhorn-prometheus
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-prometheus"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-prometheus
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance) (increase(prometheus_tsdb_compactions_failed_total[3h])) > 0,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="PrometheusNotStoring",severity="warning"}
+            and on (job, instance) (
+              prometheus_tsdb_compactions_failed_total
+              and on (job, instance) prometheus_tsdb_compactions_failed_total offset 15m
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-prometheus
+          alertname: PrometheusNotStoring
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            sum by (job, instance, integration) (increase(alertmanager_notifications_failed_total[10m])) > 0,
+            "alert_id", "/", "job", "instance", "integration"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="AlertmanagerNotSending",severity="warning"}
+            and on (job, instance, integration) (
+              alertmanager_notifications_failed_total
+              and on (job, instance, integration) alertmanager_notifications_failed_total offset 10m
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-prometheus
+          alertname: AlertmanagerNotSending
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-prometheus"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-prometheus"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-prometheus"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-prometheus"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-prometheus
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-prometheus"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-prometheus"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-prometheus"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-prometheus
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-prometheus"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-prometheus"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-prometheus"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-prometheus"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-prometheus"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-prometheus
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-prometheus"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-prometheus"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-prometheus",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-prometheus"}
+        labels:
+          alert_group: gjallarhorn-prometheus
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-prometheus
+        record: gjallarhorn:alert:evaluated
       - alert: PrometheusNotStoring
         annotations:
           action: 'On the host of Prometheus: `df -h`. Free some space. Prometheus goes
@@ -733,7 +2148,7 @@ spec:
           summary: 'prometheus: stores no data, so no other alert can fire. Check whether
             its disk is full'
         expr: absent(up)
-        for: 5m
+        for: 300s
         labels:
           severity: critical
       - alert: PrometheusNotStoring
@@ -742,30 +2157,42 @@ spec:
             -n 100`.'
           description: Alerts still fire. When its disk is full, Prometheus stores nothing
             more, and no alert can fire.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="PrometheusNotStoring",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="PrometheusNotStoring",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="PrometheusNotStoring",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} PrometheusNotStoring/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-prometheus"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: Prometheus storage alert cleared'
           runbook_url: /runbooks/PrometheusNotStoring
           summary: '{{ stripPort $labels.instance }}: Prometheus cannot compact its data,
             it stops storing next. Check its disk with df -h'
-        expr: max by (job, instance) (increase(prometheus_tsdb_compactions_failed_total[3h]))
-          > 0
-        for: 15m
+        expr: |-
+          gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="PrometheusNotStoring",severity="warning"} >= 900
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: AlertmanagerNotSending
         annotations:
           action: 'Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it
             is the router, compare the token on both sides: `gjallarhorn-router check`.'
           description: Alertmanager has failed to deliver by {{ $labels.integration }} for
-            15 minutes. It keeps trying.
+            15 min. It keeps trying.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="AlertmanagerNotSending",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="AlertmanagerNotSending",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="AlertmanagerNotSending",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} AlertmanagerNotSending/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-prometheus"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: Alertmanager {{ $labels.integration }},
             failed messages alert cleared'
           runbook_url: /runbooks/AlertmanagerNotSending
           summary: '{{ stripPort $labels.instance }}: Alertmanager cannot send by {{ $labels.integration
             }}, alerts may not reach you. Read its log'
-        expr: sum by (job, instance, integration) (increase(alertmanager_notifications_failed_total[10m]))
-          > 0
-        for: 15m
+        expr: |-
+          gjallarhorn:alert:value{alertname="AlertmanagerNotSending",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="AlertmanagerNotSending",severity="warning"} >= 900
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -783,12 +2210,372 @@ spec:
     -
       name: gjallarhorn-quorum
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-quorum"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            max by (cluster) (quorum_margin) < 0
+            or on (cluster)
+            max by (cluster) (quorum_leader_confirmed) == 0,
+            "alert_id", "/", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"} < 30
+            and (
+              gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="QuorumLost",severity="critical"}[1d]) >= 300
+            )
+            and on (cluster) (
+              quorum_margin and on (cluster) quorum_leader_confirmed
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"}
+            and on (cluster) (
+              quorum_margin and on (cluster) quorum_leader_confirmed
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: QuorumLost
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (cluster) (quorum_failures_tolerable) == 0
+            and on (cluster)
+            max by (cluster) (quorum_voters) >= 3,
+            "alert_id", "/", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"} < 30
+            and (
+              gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="QuorumNoTolerance",severity="critical"}[1d]) >= 600
+            )
+            and on (cluster) (
+              quorum_failures_tolerable > 0
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"}
+            and on (cluster) (
+              quorum_failures_tolerable > 0
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"}
+            and on (cluster) (
+              max by (cluster) (quorum_voters) < 3
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: QuorumNoTolerance
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (cluster) (quorum_ha) == 0
+            and on (cluster) max by (cluster) (quorum_voters) < 3
+            and on (cluster) max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2,
+            "alert_id", "/", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="HaNotEnabled",severity="warning"}
+            and on (cluster) (
+              quorum_ha and on (cluster) quorum_voters and on (cluster) quorum_members
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: HaNotEnabled
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (cluster) (quorum_ha_reported) == 1
+            and on (cluster)
+            max by (cluster) (quorum_ha) == 0,
+            "alert_id", "/", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning"} < 30
+            and (
+              gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="HaStatusLies",severity="warning"}[1d]) >= 600
+            )
+            and on (cluster) (
+              quorum_ha_reported and on (cluster) quorum_ha
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning"}
+            and on (cluster) (
+              quorum_ha_reported and on (cluster) quorum_ha
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: HaStatusLies
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (cluster) (quorum_voters_online)
+            < on (cluster)
+            max by (cluster) (quorum_voters),
+            "alert_id", "/", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="VoterDown",severity="warning"} < 30
+            and (
+              gjallarhorn:alert:open{alertname="VoterDown",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="VoterDown",severity="warning"}[1d]) >= 600
+            )
+            and on (cluster) (
+              quorum_voters_online and on (cluster) quorum_voters
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="VoterDown",severity="warning"}
+            and on (cluster) (
+              quorum_voters_online and on (cluster) quorum_voters
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: VoterDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            label_replace(
+              (quorum_store_writable == 0) - 1
+              or
+              floor(
+                max by (cluster) (
+                  quorum_raft_last_index + (
+                    clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
+                    or 0 * quorum_raft_last_index
+                  )
+                )
+                - on (cluster) group_right () (
+                  quorum_raft_last_index + (
+                    clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
+                    or 0 * quorum_raft_last_index
+                  )
+                )
+              ) > 1024,
+              "node", "$1", "instance", "([^:]+).*"
+            )
+            unless on (job, instance) quorum_own_member_info{role="spare"} == 1
+            unless on (cluster, node) quorum_member_info{role="spare"} == 1,
+            "alert_id", "/", "job", "instance", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"} < 30
+            and (
+              gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"}[1d]) >= 300
+            )
+            and on (job, instance, cluster) (
+              quorum_store_writable and on (job, instance) quorum_raft_last_index
+              # Alone, a log is behind no other.
+              unless on (cluster) (count by (cluster) (quorum_raft_last_index) == 1 and on (cluster) quorum_voters > 1)
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
+            and on (job, instance, cluster) (
+              quorum_store_writable and on (job, instance) quorum_raft_last_index
+              # Alone, a log is behind no other.
+              unless on (cluster) (count by (cluster) (quorum_raft_last_index) == 1 and on (cluster) quorum_voters > 1)
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: VoterLagging
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (cluster) (
+              label_replace(
+                quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
+                or
+                idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
+                "node", "$1", "instance", "([^:]+).*"
+              )
+              unless on (job, instance) quorum_own_member_info{role="spare"} == 1
+              unless on (cluster, node) quorum_member_info{role="spare"} == 1
+            ) == 0
+            and on (cluster)
+            max by (cluster) (quorum_leader_confirmed) == 1
+            # Once the alert fires, this keeps it firing.
+            or on (cluster) (
+              max by (cluster) (
+                label_replace(
+                  quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
+                  or
+                  idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
+                  "node", "$1", "instance", "([^:]+).*"
+                )
+                unless on (job, instance) quorum_own_member_info{role="spare"} == 1
+                unless on (cluster, node) quorum_member_info{role="spare"} == 1
+              ) == 0
+            )
+            and on (cluster) (
+              gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="StoreFrozen",severity="critical"}[1d]) >= 60
+            ),
+            "alert_id", "/", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            time() - gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"} < 30
+            and (
+              gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="StoreFrozen",severity="critical"}[1d]) >= 60
+            )
+            and on (cluster) (
+              max by (cluster) (
+                label_replace(
+                  quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
+                  or
+                  idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
+                  "node", "$1", "instance", "([^:]+).*"
+                )
+                unless on (job, instance) quorum_own_member_info{role="spare"} == 1
+                unless on (cluster, node) quorum_member_info{role="spare"} == 1
+              ) > 0
+            ),
+            "alert_state", "clearing", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"}
+            and on (cluster) (
+              max by (cluster) (
+                label_replace(
+                  quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
+                  or
+                  idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
+                  "node", "$1", "instance", "([^:]+).*"
+                )
+                unless on (job, instance) quorum_own_member_info{role="spare"} == 1
+                unless on (cluster, node) quorum_member_info{role="spare"} == 1
+              ) > 0
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: StoreFrozen
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-quorum"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-quorum"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-quorum"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-quorum"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-quorum"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-quorum"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-quorum"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-quorum"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-quorum"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-quorum"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-quorum"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-quorum"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-quorum",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-quorum"}
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-quorum
+        record: gjallarhorn:alert:evaluated
       - alert: QuorumLost
         annotations:
           action: Start the nodes that are down, one by one. Do not run `microk8s leave`,
             `remove-node` or `reset`.
           description: Too few voters agree, or none of them is leader. Running pods keep
             running, but nothing can be started, moved or changed.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="QuorumLost",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="QuorumLost",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="QuorumLost",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} QuorumLost/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.cluster }}: lost quorum alert cleared'
           runbook_url: /runbooks/QuorumLost
           summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q})
@@ -799,11 +2586,12 @@ spec:
             of {{- range query (printf `max(quorum_voters{cluster=%q})` $labels.cluster)
             }} {{ .Value }} voters{{ end }}){{ end }} {{- with $behind }}. Restart MicroK8s
             on {{ (first .).Labels.node }}{{ end }}'
-        expr: max by (cluster) (quorum_margin) < 0 or on (cluster) max by (cluster) (quorum_leader_confirmed)
-          == 0
-        for: 5m
-        keep_firing_for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="QuorumLost",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="QuorumLost",severity="critical"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: QuorumNoTolerance
         annotations:
@@ -811,6 +2599,15 @@ spec:
             restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.'
           description: 'Just enough voters are left for a quorum. `microk8s status` still
             says "high-availability: yes".'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="QuorumNoTolerance",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="QuorumNoTolerance",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} QuorumNoTolerance/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          nodes: '{{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q})
+            == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
+            (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
+            $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node
+            }}{{ end }}'
           over: '{{ $labels.cluster }}: lost HA alert cleared'
           runbook_url: /runbooks/QuorumNoTolerance
           summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q})
@@ -824,11 +2621,12 @@ spec:
             write){{ end -}} . {{ if and $behind (not $down) }}Restart MicroK8s on {{ (first
             $behind).Labels.node }}, no other node{{ else }}Do not restart any node{{ end
             }}'
-        expr: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by
-          (cluster) (quorum_voters) >= 3
-        for: 10m
-        keep_firing_for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="QuorumNoTolerance",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="QuorumNoTolerance",severity="critical"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: HaNotEnabled
         annotations:
@@ -836,25 +2634,30 @@ spec:
             and the `ha-cluster` addon, HA turns on by itself.'
           description: The cluster's datastore has fewer than three voters, so the cluster
             stops when one of them fails.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="HaNotEnabled",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="HaNotEnabled",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="HaNotEnabled",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} HaNotEnabled/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.cluster }}: HA off alert cleared'
           runbook_url: /runbooks/HaNotEnabled
           summary: '{{ $why := query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"}
             == 1)` $labels.cluster) | sortByLabel "reason" -}} {{ $members := query (printf
-            `max(sum by (instance) (quorum_members{cluster=%q}))` $labels.cluster) -}} {{
-            $labels.cluster }}: HA is off, one failure stops the cluster. {{- with $why
-            }}{{ with (first .).Labels.reason }} {{- if eq . "too_few_members" }}{{ with
-            $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third {{- else
-            if eq . "voters_not_promoted" }}{{ with $members }} {{ (first .).Value }} nodes{{
-            end }}, fewer than 3 voters. See the runbook {{- else if eq . "addon_disabled"
+            `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))`
+            $labels.cluster) -}} {{ $labels.cluster }}: HA is off, one failure stops the
+            cluster. {{- with $why }}{{ with (first .).Labels.reason }} {{- if eq . "too_few_members"
+            }}{{ with $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third
+            {{- else if eq . "voters_not_promoted" }}{{ with $members }} {{ (first .).Value
+            }} nodes{{ end }}, fewer than 3 voters. See the runbook {{- else if eq . "addon_disabled"
             }} Enable the ha-cluster addon {{- else if eq . "low_memory_guard" }} A node
             has too little memory for dqlite {{- else }} Reason: {{ reReplaceAll "_" " "
             . }}{{ end }}{{ end }}{{ else }} Run gjallarhorn-exporter explain quorum{{ end
             }}'
-        expr: max by (cluster) (quorum_ha) == 0 and on (cluster) max by (cluster) (quorum_voters)
-          < 3 and on (cluster) max by (cluster) (sum by (cluster, instance) (quorum_members))
-          >= 2
-        for: 15m
+        expr: |-
+          gjallarhorn:alert:value{alertname="HaNotEnabled",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="HaNotEnabled",severity="warning"} >= 900
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: HaStatusLies
         annotations:
@@ -862,6 +2665,15 @@ spec:
             the node that is down.
           description: '`microk8s status` says "high-availability: yes" as long as three
             members have the voter role, even if they are down.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="HaStatusLies",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="HaStatusLies",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} HaStatusLies/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          nodes: '{{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q})
+            == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
+            (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
+            $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node
+            }}{{ end }}'
           over: '{{ $labels.cluster }}: wrong HA status alert cleared'
           runbook_url: /runbooks/HaStatusLies
           summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q})
@@ -872,11 +2684,12 @@ spec:
             == 1)[1d:1m]))` $labels.cluster .) }} since {{ (.Value | toTime).Format "15:04"
             }} UTC{{ end }} {{- end }}{{ else }} one more failure stops the cluster{{ end
             }}'
-        expr: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by (cluster)
-          (quorum_ha) == 0
-        for: 10m
-        keep_firing_for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="HaStatusLies",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="HaStatusLies",severity="warning"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: VoterDown
         annotations:
@@ -884,6 +2697,15 @@ spec:
             node until it is back.'
           description: A voter of the cluster's datastore is not responding. If there is
             a standby, it takes over within half a minute.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="VoterDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="VoterDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="VoterDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} VoterDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          nodes: '{{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q})
+            == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
+            (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
+            $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node
+            }}{{ end }}'
           over: '{{ $labels.cluster }}: voter down alert cleared'
           runbook_url: /runbooks/VoterDown
           summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q})
@@ -894,10 +2716,12 @@ spec:
             > 0)` $labels.cluster .) }} ({{ reReplaceAll "_" " " (first .).Labels.reason
             }}){{ end }} {{- end }}{{ else }} is down{{ end -}} , {{ $value }} left. Start
             it, do not restart any other node'
-        expr: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster) (quorum_voters)
-        for: 10m
-        keep_firing_for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="VoterDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="VoterDown",severity="warning"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: VoterLagging
         annotations:
@@ -905,6 +2729,10 @@ spec:
             -u snap.microk8s.daemon-k8s-dqlite -n 50`. Do not stop any other node.'
           description: This voter answers on the network but does not store anything. It
             is no help when another voter fails.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="VoterLagging",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="VoterLagging",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="VoterLagging",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} VoterLagging/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.cluster }}: voter {{ stripPort $labels.instance }}, disk alert
             cleared'
           runbook_url: /runbooks/VoterLagging
@@ -914,17 +2742,11 @@ spec:
             -}} , it counts as down. Free up disk space there {{- else }} is {{ $value }}
             log entries behind, it counts as down. Check its disk{{ end }}'
         expr: |-
-          (
-            label_replace((quorum_store_writable == 0) - 1, "node", "$1", "instance", "([^:]+).*")
-            or
-            label_replace(
-              max by (cluster) (quorum_raft_last_index) - on (cluster) group_right quorum_raft_last_index > 1024,
-              "node", "$1", "instance", "([^:]+).*"
-            )
-          ) unless on (cluster, node) quorum_member_info{role="spare"} == 1
-        for: 5m
-        keep_firing_for: 1m
+          gjallarhorn:alert:value{alertname="VoterLagging",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: StoreFrozen
         annotations:
@@ -936,6 +2758,10 @@ spec:
             before you restart anything. {{- end }}'
           description: 'The cluster has a leader, but nothing has been stored for two minutes:
             too many voters cannot write.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="StoreFrozen",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="StoreFrozen",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} StoreFrozen/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ $labels.cluster }}: frozen datastore alert cleared'
           runbook_url: /runbooks/StoreFrozen
           summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q})
@@ -944,13 +2770,11 @@ spec:
             on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end
             }}'
         expr: |-
-          max by (cluster) (
-            label_replace(quorum_raft_last_index - quorum_raft_last_index offset 1m, "node", "$1", "instance", "([^:]+).*")
-            unless on (cluster, node) quorum_member_info{role="spare"} == 1
-          ) == 0 and on (cluster) max by (cluster) (quorum_leader_confirmed) == 1
-        for: 1m
-        keep_firing_for: 1m
+          gjallarhorn:alert:value{alertname="StoreFrozen",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="StoreFrozen",severity="critical"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -968,15 +2792,402 @@ spec:
     -
       name: gjallarhorn-watching
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-watching"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-watching
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            up{job=~".*gjallarhorn-exporter.*"} == 0
+            and on (job, instance)
+            (
+              last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
+              or on (job, instance)
+              (last_over_time(quorum_voters[1d]) unless on (cluster) quorum_voters)
+            )
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance) (
+              up{job=~".*gjallarhorn-exporter.*"} == 0
+            )
+            and on (job, instance) (
+              gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="ExporterDown",severity="critical"}[1d]) >= 600
+            ),
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}
+            and on (job, instance) (
+              up{job=~".*gjallarhorn-exporter.*"}
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}
+            and on () up,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: ExporterDown
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            up{job=~".*gjallarhorn-exporter.*"} == 0
+            unless on (job, instance)
+            gjallarhorn:alert:observed{alertname="ExporterDown",severity="critical",alert_state="fault"}
+            unless on (instance)
+            label_replace(
+              max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
+              "instance", "$1", "node", "(.+)"
+            )
+            or
+            absent(up{job=~".*gjallarhorn-exporter.*"})
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance) (
+              up{job=~".*gjallarhorn-exporter.*"} == 0
+              unless on (job, instance) ALERTS{alertname="ExporterDown",severity="critical"}
+            )
+            and on (job, instance) (
+              gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="ExporterDown",severity="warning"}[1d]) >= 600
+            ),
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}
+            and on (job, instance) (
+              up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"})
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}
+            and on () up,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: ExporterDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            gjallarhorn_role_expected{role="zfs"} == 1
+            and on (job, instance, role)
+            gjallarhorn_role_active == 0,
+            "alert_id", "/", "job", "instance", "role"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RoleMissing",severity="critical"}
+            and on (job, instance, role) (
+              gjallarhorn_role_active == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RoleMissing",severity="critical"}
+            and on (job, instance) gjallarhorn_role_expected
+            unless on (job, instance, role) gjallarhorn_role_expected == 1,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: RoleMissing
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            gjallarhorn_role_expected{role!="zfs"} == 1
+            and on (job, instance, role)
+            gjallarhorn_role_active == 0,
+            "alert_id", "/", "job", "instance", "role"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RoleMissing",severity="warning"}
+            and on (job, instance, role) (
+              gjallarhorn_role_active == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RoleMissing",severity="warning"}
+            and on (job, instance) gjallarhorn_role_expected
+            unless on (job, instance, role) gjallarhorn_role_expected == 1,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: RoleMissing
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds{role="zfs"} > 0
+            )
+            and on (job, instance, role, source) (
+              gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="critical"}[1d]) >= 60
+            ),
+            "alert_id", "/", "job", "instance", "role", "source"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"}
+            and on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds
+              and on (job, instance, role, source, item) gjallarhorn_source_up
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds
+              unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceBlocked
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds{role!="zfs"} > 0
+            )
+            and on (job, instance, role, source) (
+              gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="warning"}[1d]) >= 60
+            ),
+            "alert_id", "/", "job", "instance", "role", "source"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"}
+            and on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds
+              and on (job, instance, role, source, item) gjallarhorn_source_up
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds
+              unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceBlocked
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance, role, source) (
+              (
+                time() - gjallarhorn_source_last_success_timestamp_seconds
+                > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
+              )
+              or
+              (
+                gjallarhorn_source_up == 0
+                unless gjallarhorn_source_last_success_timestamp_seconds
+                unless on (job, instance, role, source, item)
+                gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+                unless on (job, instance, role, source, item) (
+                  gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
+                  and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+                )
+              )
+            )
+            and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1,
+            "alert_id", "/", "job", "instance", "role", "source"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceStale",severity="warning"}
+            and on (job, instance, role, source) (
+              (
+                gjallarhorn_source_up == 1
+                or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300
+              )
+              and on (job, instance, role) gjallarhorn_role_expected == 1
+              # After a restart of the exporter, every item has to be tried first.
+              unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceStale",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds
+              unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceStale
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1,
+            "alert_id", "/", "job", "instance", "role", "source"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceLost",severity="warning"}
+            and on (job, instance, role, source) (
+              gjallarhorn_source_state
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SourceLost",severity="warning"}
+            and on (job, instance) gjallarhorn_build_info
+            unless on (job, instance, role, source) (
+              gjallarhorn_source_blocked_seconds
+              unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+            ),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: SourceLost
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            sum by (job, instance, rule_group) (
+              increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])
+            ) > 0,
+            "alert_id", "/", "job", "instance", "rule_group"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RulesFailing",severity="warning"}
+            and on (job, instance, rule_group) (
+              prometheus_rule_evaluation_failures_total
+              and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 10m
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RulesFailing",severity="warning"}
+            and on (job, instance) prometheus_rule_evaluation_failures_total
+            unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: RulesFailing
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-watching"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-watching"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-watching"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-watching
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-watching"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-watching"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-watching"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-watching
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-watching"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-watching"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-watching"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-watching"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-watching"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-watching"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-watching"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-watching",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-watching"}
+        labels:
+          alert_group: gjallarhorn-watching
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-watching
+        record: gjallarhorn:alert:evaluated
       - alert: ExporterDown
         annotations:
           action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort
             $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{
             else }}Open the targets page of Prometheus. The name of the job must contain
             `gjallarhorn-exporter`.{{ end }}'
-          description: '{{ if $labels.instance }}Prometheus has had no answer for ten minutes.
+          description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min.
             The host is down or cut off, or its exporter has stopped.{{ else }}No alert
             about pools, boards or the cluster can fire.{{ end }}'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ExporterDown",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ExporterDown",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ExporterDown",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ExporterDown/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down
             alert cleared{{ else -}} prometheus: missing exporter job alert cleared{{ end
             }}'
@@ -986,15 +3197,11 @@ spec:
             -}} prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check
             prometheus.yml {{- end }}'
         expr: |-
-          up{job=~".*gjallarhorn-exporter.*"} == 0 and on (job, instance) (
-            last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
-            or on (job, instance)
-            (last_over_time(quorum_voters[1d]) unless on (cluster) quorum_voters)
-            or on (job, instance)
-            ALERTS{alertname="ExporterDown",severity="critical",alertstate="firing"}
-          )
-        for: 10m
+          gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ExporterDown",severity="critical"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: ExporterDown
         annotations:
@@ -1002,9 +3209,13 @@ spec:
             $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{
             else }}Open the targets page of Prometheus. The name of the job must contain
             `gjallarhorn-exporter`.{{ end }}'
-          description: '{{ if $labels.instance }}Prometheus has had no answer for ten minutes.
+          description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min.
             The host is down or cut off, or its exporter has stopped.{{ else }}No alert
             about pools, boards or the cluster can fire.{{ end }}'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ExporterDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ExporterDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ExporterDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ExporterDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down
             alert cleared{{ else -}} prometheus: missing exporter job alert cleared{{ end
             }}'
@@ -1014,12 +3225,11 @@ spec:
             -}} prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check
             prometheus.yml {{- end }}'
         expr: |-
-          up{job=~".*gjallarhorn-exporter.*"} == 0 unless on (job, instance) ALERTS{alertname="ExporterDown",severity="critical",alertstate="firing"} unless on (instance) label_replace(
-            max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
-            "instance", "$1", "node", "(.+)"
-          ) or absent(up{job=~".*gjallarhorn-exporter.*"})
-        for: 10m
+          gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ExporterDown",severity="warning"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: RoleMissing
         annotations:
@@ -1027,31 +3237,41 @@ spec:
             without it: `dkms autoinstall`.'
           description: This host had ZFS before, and now its kernel module is not loaded.
             No pool on it can be used or monitored.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RoleMissing",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RoleMissing",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RoleMissing",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RoleMissing/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: missing ZFS alert cleared'
           runbook_url: /runbooks/RoleMissing
           summary: '{{ stripPort $labels.instance }}: ZFS is not loaded any more, all its
             pools are unavailable. Run modprobe zfs'
-        expr: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active
-          == 0
-        for: 10m
-        keep_firing_for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="RoleMissing",severity="critical"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: RoleMissing
         annotations:
           action: 'See what the exporter looks for: `gjallarhorn-exporter discover`.'
           description: The exporter monitored this on the host before and does not find
             it now. It was removed, or a container does not see the host's files.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RoleMissing",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RoleMissing",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RoleMissing",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RoleMissing/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: missing {{ $labels.role }} role alert
             cleared'
           runbook_url: /runbooks/RoleMissing
           summary: '{{ stripPort $labels.instance }}: nothing found for the {{ $labels.role
             }} role any more. Run gjallarhorn-exporter discover'
-        expr: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active
-          == 0
-        for: 10m
-        keep_firing_for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="RoleMissing",severity="warning"} >= 600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: SourceBlocked
         annotations:
@@ -1059,38 +3279,52 @@ spec:
             again. Do not run `zpool` or `zfs` yet, they would hang too.
           description: A call from the exporter to ZFS does not return ({{ $labels.source
             }}). Most often a disk or controller neither answers nor reports an error.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="SourceBlocked",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="SourceBlocked",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} SourceBlocked/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: ZFS hang alert cleared'
           runbook_url: /runbooks/SourceBlocked
           summary: '{{ stripPort $labels.instance }}: ZFS has not responded for {{ humanizeDuration
             $value }}, a disk may be dead. Check dmesg -T'
-        expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"})
-          > 60
-        for: 1m
-        keep_firing_for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="critical"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: SourceBlocked
         annotations:
           action: Run `dmesg -T | tail -50` and look for errors of the disk or the firmware.
           description: A call from the exporter to the kernel does not return. Its metrics
             are dropped after a few minutes, and alerts that need them cannot fire.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="SourceBlocked",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="SourceBlocked",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} SourceBlocked/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source
             }}, hanging read alert cleared'
           runbook_url: /runbooks/SourceBlocked
           summary: '{{ stripPort $labels.instance }}: reading {{ $labels.role }} {{ $labels.source
             }} has hung for {{ humanizeDuration $value }}, its alerts may not fire. Check
             dmesg -T'
-        expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"})
-          > 60
-        for: 1m
-        keep_firing_for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="warning"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: SourceStale
         annotations:
           action: 'See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.'
           description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped,
             and alerts that need them cannot fire.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="SourceStale",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="SourceStale",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="SourceStale",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} SourceStale/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source
             }}, missing data alert cleared'
           runbook_url: /runbooks/SourceStale
@@ -1101,26 +3335,11 @@ spec:
             "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}} . Run gjallarhorn-exporter
             explain {{ $labels.role }}'
         expr: |-
-          max by (job, instance, role, source) (
-            (
-              time() - gjallarhorn_source_last_success_timestamp_seconds
-              > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
-            )
-            or
-            (
-              gjallarhorn_source_up == 0
-              unless gjallarhorn_source_last_success_timestamp_seconds
-              unless on (job, instance, role, source, item)
-              gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
-              unless on (job, instance, role, source, item) (
-                gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
-                and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
-              )
-            )
-          ) and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-        for: 5m
-        keep_firing_for: 5m
+          gjallarhorn:alert:value{alertname="SourceStale",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="SourceStale",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: SourceLost
         annotations:
@@ -1128,16 +3347,21 @@ spec:
             If there is none: `systemctl restart gjallarhorn-exporter`.'
           description: 'The child process that makes the kernel calls is gone. The exporter
             does not start a new one by itself: after a kernel crash it would hang.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="SourceLost",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="SourceLost",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="SourceLost",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} SourceLost/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source
             }}, dead helper alert cleared'
           runbook_url: /runbooks/SourceLost
           summary: '{{ stripPort $labels.instance }}: helper process for {{ $labels.role
             }} {{ $labels.source }} died. Check dmesg -T, then restart the exporter'
-        expr: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
-          == 1
-        for: 1m
-        keep_firing_for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="SourceLost",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="SourceLost",severity="warning"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: RulesFailing
         annotations:
@@ -1145,23 +3369,36 @@ spec:
             prometheus`.
           description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often
             because two jobs scrape the same host.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RulesFailing",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RulesFailing",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RulesFailing",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RulesFailing/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group
             }}, failing rules alert cleared'
           runbook_url: /runbooks/RulesFailing
           summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" ""
             $labels.rule_group }} fail, alerts may be missing. Run journalctl -u prometheus'
         expr: |-
-          sum by (job, instance, rule_group) (
-            increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])
-          ) > 0
-        for: 5m
+          gjallarhorn:alert:value{alertname="RulesFailing",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="RulesFailing",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: Watchdog
         annotations:
           action: Nothing to do. If it stops, check Prometheus and Alertmanager.
           description: A test alert that always fires. If it no longer arrives, real alerts
             do not arrive either.
+          evidence: |-
+            {{ $now := query "floor(vector(time()))" | first | value | printf "%.0f" -}}
+            running {{ $now }} {{ query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f" }} Watchdog
+            {{- range query `floor(bottomk(100, gjallarhorn:alert:last_seen > 0 and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}))` }}
+            no_data {{ $now }} {{ printf "%.0f" .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
+            {{- end }}
+            {{- range query `floor(topk(100, last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[6h]) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0))` }}
+            {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
+            {{- end }}
           over: 'prometheus: heartbeat lost, always-on alert cleared'
           runbook_url: /runbooks/Watchdog
           summary: 'prometheus: alerts get from the rules to the router (heartbeat, always
@@ -1172,19 +3409,236 @@ spec:
     -
       name: gjallarhorn-router
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-router"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-router
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            up{job=~".*gjallarhorn-router.*"} == 0,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterDown",severity="critical"}
+            and on (job, instance) (
+              up{job=~".*gjallarhorn-router.*"}
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterDown",severity="critical"}
+            and on () up,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterDown
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            absent(up{job=~".*gjallarhorn-router.*"}),
+            "alert_id", "/"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterDown",severity="warning"}
+            and on () (
+              up{job=~".*gjallarhorn-router.*"}
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > 120,
+            "alert_id", "/", "job", "instance", "target"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterOldestUndelivered",severity="warning"}
+            and on (job, instance, target) (
+              gjallarhorn_router_oldest_undelivered_seconds
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterOldestUndelivered",severity="warning"}
+            and on (job, instance) gjallarhorn_router_journal_up
+            unless on (job, instance, target) gjallarhorn_router_target_up,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterOldestUndelivered
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            min by (job, instance, target) (gjallarhorn_router_target_up) == 0,
+            "alert_id", "/", "job", "instance", "target"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterTargetDown",severity="warning"}
+            and on (job, instance, target) (
+              gjallarhorn_router_target_up
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterTargetDown",severity="warning"}
+            and on (job, instance) gjallarhorn_router_journal_up
+            unless on (job, instance, target) gjallarhorn_router_target_up,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterTargetDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            min by (job, instance) (gjallarhorn_router_journal_up) == 0,
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterJournalDown",severity="warning"}
+            and on (job, instance) (
+              gjallarhorn_router_journal_up
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterJournalDown
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance) (
+              gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
+            )
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance) (
+              last_over_time(gjallarhorn:alert:value{alertname="RouterDeadLetters",severity="warning"}[1d])
+              and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
+            )
+            and on (job, instance) gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning"},
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning"}
+            and on (job, instance) (
+              gjallarhorn_router_dead_letters_total
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-router
+          alertname: RouterDeadLetters
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-router"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-router"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-router"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-router
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-router"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-router"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-router"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-router
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-router"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-router"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-router"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-router"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-router"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-router
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-router"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-router"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-router",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-router"}
+        labels:
+          alert_group: gjallarhorn-router
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-router
+        record: gjallarhorn:alert:evaluated
       - alert: RouterDown
         annotations:
           action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`,
             then `journalctl -u gjallarhorn-router -n 50`.'
           description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified
             until the router is back. This mail was sent by Alertmanager itself.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RouterDown",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RouterDown",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RouterDown",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RouterDown/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: router down alert cleared'
           runbook_url: /runbooks/RouterDown
           summary: '{{ stripPort $labels.instance }}: alert router is not responding, no
             alert is delivered. Start gjallarhorn-router'
-        expr: up{job=~".*gjallarhorn-router.*"} == 0
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="RouterDown",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="RouterDown",severity="critical"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: RouterDown
         annotations:
@@ -1192,13 +3646,20 @@ spec:
             `gjallarhorn-router`.
           description: Alerts may still be delivered, but Prometheus does not monitor the
             router that delivers them.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RouterDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RouterDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RouterDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RouterDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: 'prometheus: missing router job alert cleared'
           runbook_url: /runbooks/RouterDown
           summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
             prometheus.yml'
-        expr: absent(up{job=~".*gjallarhorn-router.*"})
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="RouterDown",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: RouterOldestUndelivered
         annotations:
@@ -1206,15 +3667,21 @@ spec:
             -n 50`.'
           description: The router cannot deliver to {{ $labels.target }} at the moment.
             It keeps retrying and marks the message as late.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RouterOldestUndelivered",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RouterOldestUndelivered",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RouterOldestUndelivered",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RouterOldestUndelivered/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: {{ $labels.target }}, late messages alert
             cleared'
           runbook_url: /runbooks/RouterOldestUndelivered
           summary: '{{ stripPort $labels.instance }}: a message to {{ $labels.target }}
             has been waiting for {{ humanizeDuration $value }}. Run gjallarhorn-router explain'
-        expr: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds)
-          > 120
-        for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="RouterOldestUndelivered",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="RouterOldestUndelivered",severity="warning"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: RouterTargetDown
         annotations:
@@ -1223,14 +3690,21 @@ spec:
           description: '{{ $labels.target }} rejects messages for a reason that retrying
             does not fix: the webhook was deleted, or the password is wrong. No alert gets
             there until this is fixed.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RouterTargetDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RouterTargetDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RouterTargetDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RouterTargetDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: {{ $labels.target }}, rejected messages
             alert cleared'
           runbook_url: /runbooks/RouterTargetDown
           summary: '{{ stripPort $labels.instance }}: {{ $labels.target }} rejects all messages.
             Check its webhook address or password'
-        expr: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
-        for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="RouterTargetDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="RouterTargetDown",severity="warning"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: RouterJournalDown
         annotations:
@@ -1238,29 +3712,41 @@ spec:
             `dmesg -T | tail -50`.'
           description: Alerts are still delivered from memory, and Alertmanager is asked
             to send them again. Do not restart the router until the disk works.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RouterJournalDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RouterJournalDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RouterJournalDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RouterJournalDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: router journal alert cleared'
           runbook_url: /runbooks/RouterJournalDown
           summary: '{{ stripPort $labels.instance }}: alert router cannot write to disk,
             a restart would lose alerts. Check df -h and dmesg'
-        expr: min by (job, instance) (gjallarhorn_router_journal_up) == 0
-        for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="RouterJournalDown",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="RouterJournalDown",severity="warning"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: RouterDeadLetters
         annotations:
           action: 'Read the messages and the reason: `gjallarhorn-router explain`.'
           description: The target rejected the message for good, or could not be reached
             for a whole day. Nobody was notified.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RouterDeadLetters",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RouterDeadLetters",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RouterDeadLetters/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: undelivered messages alert cleared'
           runbook_url: /runbooks/RouterDeadLetters
           summary: '{{ stripPort $labels.instance }}: {{ $value }} {{ if eq $value 1.0 }}message{{
             else }}messages{{ end }} could not be delivered, the router gave up. Run gjallarhorn-router
             explain'
         expr: |-
-          max by (job, instance) (
-            gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
-          )
+          gjallarhorn:alert:value{alertname="RouterDeadLetters",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="RouterDeadLetters",severity="warning"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -1278,6 +3764,552 @@ spec:
     -
       name: gjallarhorn-zfs
       rules:
+      - expr: |-
+          # The alerts that were open after the last evaluation, and when each fault was last seen.
+          last_over_time(gjallarhorn:alert:last_seen{alert_group="gjallarhorn-zfs"}[1d]) >= 0
+        labels:
+          alert_group: gjallarhorn-zfs
+        record: gjallarhorn:alert:open
+      - expr: |-
+          label_replace(label_join(
+            zfs_pool_state{state="suspended"} == 1,
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolSuspended",severity="critical"}
+            and on (job, instance, pool) (
+              zfs_pool_state{state="suspended"}
+              unless on (job, instance, pool) zfs_pool_state{state!~"online|degraded"} == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolSuspended",severity="critical"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolSuspended
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance, pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}) == 1
+            or
+            (
+              max by (job, instance, pool) (zfs_pool_state{state="transitioning"}) == 1
+              and on (job, instance, pool) zfs_pool_redundancy_remaining < 0
+            )
+            or
+            max by (job, instance, pool) (
+              min_over_time(zfs_pool_state{state="transitioning"}[10m]) == 1
+              and on (job, instance, pool) zfs_pool_state{state="transitioning"} == 1
+              and on (job, instance, pool) zfs_pool_state{state="transitioning"} offset 10m == 1
+              unless on (job, instance, pool) zfs_pool_redundancy_remaining
+            )
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, pool) (
+              zfs_pool_state{state="transitioning"} == 1
+            )
+            and on (job, instance, pool) gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"},
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"}
+            and on (job, instance, pool) (
+              zfs_pool_state
+              unless on (job, instance, pool) zfs_pool_state{state!~"online|degraded"} == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolUnavailable
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            zfs_pool_txg_syncing_seconds > 60,
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolStalled",severity="critical"}
+            and on (job, instance, pool) (
+              zfs_pool_txg_syncing_seconds
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolStalled",severity="critical"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolStalled
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            zfs_pool_imported == 0,
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolMissing",severity="critical"}
+            and on (job, instance, pool) (
+              zfs_pool_imported
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolMissing",severity="critical"}
+            and on (job, instance) zfs_up == 1
+            unless on (job, instance, pool) zfs_pool_expected,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolMissing
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            time() - zfs_pool_removed_timestamp_seconds < 3600,
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolRemoved",severity="info"}
+            and on (job, instance, pool) (
+              zfs_pool_removed_timestamp_seconds or zfs_pool_state
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolRemoved",severity="info"}
+            and on (job, instance) zfs_up == 1,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolRemoved
+          severity: info
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            min by (job, instance, pool) (
+              zfs_vdev_redundancy_remaining
+              and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed > 0
+            ) <= 0,
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"}
+            and on (job, instance, pool) (
+              zfs_vdev_redundancy_remaining
+              and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsRedundancyExhausted
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            zfs_pool_state{state="degraded"} == 1
+            unless on (job, instance, pool) (
+              min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0
+              unless on (job, instance, pool) zfs_pool_redundancy_remaining
+            )
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, pool) (
+              zfs_pool_state{state!~"online|transitioning"} == 1
+            )
+            and on (job, instance, pool) (
+              gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolDegraded",severity="warning"}[1d]) >= 15
+            ),
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning"}
+            and on (job, instance, pool) (
+              zfs_pool_state{state="degraded"} == 0
+              unless on (job, instance, pool) zfs_pool_state{state!~"online|degraded"} == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolDegraded
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            zfs_pool_data_errors > 0,
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsDataErrors",severity="critical"}
+            and on (job, instance, pool) (
+              zfs_pool_data_errors
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsDataErrors",severity="critical"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDataErrors
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            (
+              sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
+              * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+            ) > 0
+            and on (job, instance, pool, vdev) zfs_vdev_state{state="online"} == 1
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, pool, vdev) (
+              sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
+              * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"}) > 0
+            )
+            and on (job, instance, pool, vdev) (
+              gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsDeviceErrors",severity="warning"}[1d]) >= 120
+            ),
+            "alert_id", "/", "job", "instance", "pool", "vdev"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
+            and on (job, instance, pool) zfs_vdev_errors_total
+            and on (job, instance, pool) zfs_vdev_info,
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDeviceErrors
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            (
+              zfs_vdev_slow_ios_total
+              * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+            )
+            - on (job, instance, pool, vdev) group_left ()
+            min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
+            > 0
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, pool, vdev) (
+              last_over_time(gjallarhorn:alert:value{alertname="ZfsDiskSlow",severity="warning"}[1d])
+              and on (job, instance, pool, vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)
+            )
+            and on (job, instance, pool, vdev) gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"},
+            "alert_id", "/", "job", "instance", "pool", "vdev"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"}
+            and on (job, instance, pool) zfs_vdev_slow_ios_total
+            and on (job, instance, pool) zfs_vdev_info,
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsDiskSlow
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (job, instance, pool, vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
+            * on (job, instance, pool, vdev) group_left (class, disk)
+            max by (job, instance, pool, vdev, class, disk) (zfs_vdev_info{class=~"spare|cache"})
+            == 1
+            unless on (job, instance, pool, vdev) zfs_vdev_aux{reason="spared"},
+            "alert_id", "/", "job", "instance", "pool", "vdev"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsSpareFailed",severity="warning"}
+            and on (job, instance, pool) zfs_vdev_state
+            and on (job, instance, pool) zfs_vdev_info,
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsSpareFailed",severity="warning"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsSpareFailed
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            zfs_scan_active{function="resilver"} == 1
+            and on (job, instance, pool) changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0,
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsResilverStalled",severity="warning"}
+            and on (job, instance, pool) (
+              zfs_scan_active{function!="resilver"}
+              or zfs_scan_active{function="resilver"} == 0
+              or changes(zfs_scan_issued_bytes{function="resilver"}[15m]) > 0
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsResilverStalled",severity="warning"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsResilverStalled
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            floor((time() - (
+              zfs_pool_last_scrub_completed_timestamp_seconds
+              or on (job, instance, pool)
+              (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
+            )) / 86400) >= 35
+            unless on (job, instance, pool)
+            (
+              last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
+              unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
+            ),
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning"}
+            and on (job, instance, pool) (
+              zfs_pool_last_scrub_completed_timestamp_seconds
+              or on (job, instance, pool)
+              (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsScrubOverdue
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            floor(100 * (
+              1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+              or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+              unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+            )) >= 90
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, pool) (
+              floor(100 * (
+                1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+                or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+                unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+              )) >= 88
+            )
+            and on (job, instance, pool) (
+              gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolCapacity",severity="warning"}[1d]) >= 900
+            ),
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
+            and on (job, instance, pool) (
+              floor(100 * (
+                1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+                or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+                unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+              ))
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolCapacity
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            floor(100 * (
+              1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+              or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+              unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+            )) >= 95
+            and on (job, instance, pool)
+            (
+              zfs_pool_available_bytes + 12 * 3600 * deriv(zfs_pool_available_bytes[6h])
+              or
+              zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32, 128 * 2^30)
+              - zfs_pool_allocated_bytes - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])
+            ) <= 0.001 * zfs_pool_size_bytes
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, pool) (
+              floor(100 * (
+                1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+                or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+                unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+              )) >= 94
+            )
+            and on (job, instance, pool) (
+              gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolFull",severity="critical"}[1d]) >= 300
+            ),
+            "alert_id", "/", "job", "instance", "pool"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}
+            and on (job, instance, pool) (
+              floor(100 * (
+                1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
+                or zfs_pool_allocated_bytes / zfs_pool_size_bytes
+                unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
+              ))
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+          alertname: ZfsPoolFull
+          severity: critical
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+          last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-zfs"}[1d]) + (
+            time() - gjallarhorn:alert:open{alert_group="gjallarhorn-zfs"}
+            <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150)))
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])
+            or 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-zfs"}
+          )
+          # A new fault. If a plain rule of an earlier release had it, its time counts.
+          or on (alertname, severity, alert_id) (
+            0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])))
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+          )
+          or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])))
+        labels:
+          alert_group: gjallarhorn-zfs
+        record: gjallarhorn:alert:lasted
+      - expr: |-
+          # The last value of each fault, until health is seen.
+          (
+            0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-zfs"} + on (alertname, severity, alert_id) group_left ()
+            max by (alertname, severity, alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms]))
+            or last_over_time(gjallarhorn:alert:value{alert_group="gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:lasted{alert_group="gjallarhorn-zfs"}
+          )
+          unless on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"healthy"}[1ms])
+        labels:
+          alert_group: gjallarhorn-zfs
+        record: gjallarhorn:alert:value
+      - expr: |-
+          # The state of each alert, with its value, or with the time if it ends now.
+          label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-zfs"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"healthy"}[1ms]),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-zfs"}
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault|clearing"}[1ms]),
+            "alert_state", "fault", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * gjallarhorn:alert:open{alert_group="gjallarhorn-zfs"} + time()
+            and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"removed"}[1ms])
+            and on (alertname, severity, alert_id) gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"removed"} offset 5m,
+            "alert_state", "removed", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            0 * (gjallarhorn:alert:open{alert_group="gjallarhorn-zfs"} < time() - 604800) + time(),
+            "alert_state", "expired", "", ""
+          )
+          or on (alertname, severity, alert_id) label_replace(
+            gjallarhorn:alert:value{alert_group="gjallarhorn-zfs"},
+            "alert_state", "no_data", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-zfs
+        record: gjallarhorn:alert:state
+      - expr: |-
+          # When each fault was last seen; -1 if its alert ends now.
+          0 * gjallarhorn:alert:lasted{alert_group="gjallarhorn-zfs"} + time()
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])
+          or on (alertname, severity, alert_id) 0 * gjallarhorn:alert:open{alert_group="gjallarhorn-zfs"} - 1
+          and on (alertname, severity, alert_id) last_over_time(gjallarhorn:alert:state{alert_group="gjallarhorn-zfs",alert_state=~"healthy|removed|expired"}[1ms])
+          or on (alertname, severity, alert_id) gjallarhorn:alert:open{alert_group="gjallarhorn-zfs"}
+        labels:
+          alert_group: gjallarhorn-zfs
+        record: gjallarhorn:alert:last_seen
+      - expr: vector(time())
+        labels:
+          alert_group: gjallarhorn-zfs
+        record: gjallarhorn:alert:evaluated
       - alert: ZfsPoolSuspended
         annotations:
           action: 'Reconnect the disks (cable, power, enclosure), then run `zpool clear
@@ -1286,6 +4318,10 @@ spec:
           description: Too many disks of {{ $labels.pool }} failed at once. ZFS holds all
             writes until they are back, and programs that write to the pool hang. Data already
             on disk is safe.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolSuspended",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolSuspended",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolSuspended",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolSuspended/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, SUSPENDED alert
             cleared'
           runbook_url: /runbooks/ZfsPoolSuspended
@@ -1299,8 +4335,12 @@ spec:
                 "group", "$1", "vdev", "([^/]+)/.*"
               )))` $labels.instance $labels.pool $labels.instance $labels.pool $labels.instance $labels.pool) -}}
             , {{ .Value }} {{ if eq .Value 1.0 }}disk{{ else }}disks{{ end }}{{ with .Labels.group }} of {{ . }}{{ end }} failed {{- else }}. Check disk cables and power{{ end }}
-        expr: last_over_time(zfs_pool_state{state="suspended"}[1h]) == 1
+        expr: |-
+          gjallarhorn:alert:value{alertname="ZfsPoolSuspended",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolSuspended",severity="critical"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: ZfsPoolUnavailable
         annotations:
@@ -1309,6 +4349,10 @@ spec:
             }}`.'
           description: '{{ $labels.pool }} has fewer disks than it needs, or its metadata
             is damaged. Nothing on it can be read until the disks are back.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolUnavailable",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolUnavailable",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolUnavailable/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, UNAVAILABLE
             alert cleared'
           runbook_url: /runbooks/ZfsPoolUnavailable
@@ -1318,18 +4362,11 @@ spec:
             }}disk is{{ else }}disks are{{ end }} missing {{- else }}. Check cables and
             power{{ end }}'
         expr: |-
-          max by (job, instance, pool) (
-            last_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[1h])
-          ) == 1 or (
-            max by (job, instance, pool) (last_over_time(zfs_pool_state{state="transitioning"}[1h])) == 1
-            and on (job, instance, pool)
-            last_over_time(zfs_pool_redundancy_remaining[1h]) < 0
-          ) or max by (job, instance, pool) (
-            min_over_time(zfs_pool_state{state="transitioning"}[10m]) == 1
-            and on (job, instance, pool) zfs_pool_state{state="transitioning"} offset 10m == 1
-            unless on (job, instance, pool) zfs_pool_redundancy_remaining
-          )
+          gjallarhorn:alert:value{alertname="ZfsPoolUnavailable",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolUnavailable",severity="critical"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: ZfsPoolStalled
         annotations:
@@ -1337,14 +4374,21 @@ spec:
             reseat or power-cycle the disk that is named there.
           description: The disks of {{ $labels.pool }} neither answer nor report an error,
             so `zpool status` still says ONLINE. Programs that write to the pool hang.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolStalled",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolStalled",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolStalled",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolStalled/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stuck write
             alert cleared'
           runbook_url: /runbooks/ZfsPoolStalled
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not responding,
             write stuck for {{ humanizeDuration $value }}. Check cable and controller'
-        expr: last_over_time(zfs_pool_txg_syncing_seconds[1h]) > 60
-        for: 1m
+        expr: |-
+          gjallarhorn:alert:value{alertname="ZfsPoolStalled",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolStalled",severity="critical"} >= 60
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: ZfsPoolMissing
         annotations:
@@ -1352,15 +4396,22 @@ spec:
             {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
           description: '{{ $labels.pool }} was here before the last boot, or is named in
             the exporter''s configuration, and is not imported now.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolMissing",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolMissing",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolMissing",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolMissing/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, missing pool
             alert cleared'
           runbook_url: /runbooks/ZfsPoolMissing
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported,
             its data is unavailable. Run zpool import {{ reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool }}'
-        expr: last_over_time(zfs_pool_imported[1h]) == 0
-        for: 5m
+        expr: |-
+          gjallarhorn:alert:value{alertname="ZfsPoolMissing",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolMissing",severity="critical"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: ZfsPoolRemoved
         annotations:
@@ -1368,13 +4419,21 @@ spec:
             for a destroyed pool `zpool import -D`.'
           description: '{{ $labels.pool }} was in use and is not any more. It is no longer
             watched, and not missed after a reboot.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolRemoved",severity="info",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolRemoved",severity="info",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolRemoved",severity="info",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolRemoved/info/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, removed pool
             alert cleared'
           runbook_url: /runbooks/ZfsPoolRemoved
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} was exported
             or destroyed. Nothing to do if that was you'
-        expr: time() - zfs_pool_removed_timestamp_seconds < 3600
+        expr: |-
+          gjallarhorn:alert:value{alertname="ZfsPoolRemoved",severity="info"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolRemoved",severity="info"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: info
       - alert: ZfsRedundancyExhausted
         annotations:
@@ -1383,6 +4442,10 @@ spec:
             $labels.pool }} OLD NEW`. If a resilver is running, let it finish.'
           description: One vdev of {{ $labels.pool }} has no redundancy left. If another
             of its disks fails, the whole pool is lost.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsRedundancyExhausted",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsRedundancyExhausted",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsRedundancyExhausted/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy
             alert cleared'
           runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -1403,17 +4466,11 @@ spec:
             "offline" }} online{{ end }} now {{- end }}{{ else }}See zpool status {{ reReplaceAll
             "^(.* .*)$" "''$1''" $labels.pool }}{{ end }} {{- end }}'
         expr: |-
-          min by (job, instance, pool) (
-            (
-              zfs_vdev_redundancy_remaining
-              or
-              last_over_time(zfs_vdev_redundancy_remaining[1h])
-              unless on (job, instance, pool) zfs_pool_redundancy_remaining
-            )
-            and on (job, instance, pool, vdev)
-            last_over_time(zfs_vdev_redundancy_designed[1h]) > 0
-          ) <= 0
+          gjallarhorn:alert:value{alertname="ZfsRedundancyExhausted",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ZfsRedundancyExhausted",severity="critical"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: ZfsPoolDegraded
         annotations:
@@ -1422,6 +4479,10 @@ spec:
             .*)$" "''$1''" $labels.pool }} OLD NEW`.'
           description: '{{ $labels.pool }} still serves all its data, but with fewer disks
             than it was built with.'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolDegraded",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolDegraded",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolDegraded/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert
             cleared'
           runbook_url: /runbooks/ZfsPoolDegraded
@@ -1449,12 +4510,11 @@ spec:
             $lost (eq (first $lost).Labels.state "offline") }}Bring it online {{- else }}See
             zpool status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}{{ end }}'
         expr: |-
-          last_over_time(zfs_pool_state{state="degraded"}[1h]) == 1 unless on (job, instance, pool) (
-            min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0
-            unless on (job, instance, pool) zfs_pool_redundancy_remaining
-          )
-        for: 15s
+          gjallarhorn:alert:value{alertname="ZfsPoolDegraded",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolDegraded",severity="warning"} >= 15
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: ZfsDataErrors
         annotations:
@@ -1463,14 +4523,22 @@ spec:
             `zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.'
           description: ZFS found data on {{ $labels.pool }} that it could not repair from
             any copy. Reading it returns an error. All other data is fine.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsDataErrors",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsDataErrors",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsDataErrors",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsDataErrors/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files
             alert cleared'
           runbook_url: /runbooks/ZfsDataErrors
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has damaged
             files ({{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}). Restore
             them from a backup'
-        expr: last_over_time(zfs_pool_data_errors[1h]) > 0
+        expr: |-
+          gjallarhorn:alert:value{alertname="ZfsDataErrors",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ZfsDataErrors",severity="critical"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical
       - alert: ZfsDeviceErrors
         annotations:
@@ -1480,6 +4548,10 @@ spec:
           description: Disk {{ $labels.disk }} ({{ $labels.vdev }}) has had read, write
             or checksum errors since the pool was imported or last cleared. ZFS repaired
             what it could from the other disks.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsDeviceErrors",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsDeviceErrors",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsDeviceErrors/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
             "…$1" $labels.disk }} in pool {{ $labels.pool }}, disk errors alert cleared'
           runbook_url: /runbooks/ZfsDeviceErrors
@@ -1487,13 +4559,11 @@ spec:
             "…$1" $labels.disk }} in pool {{ $labels.pool }} has {{ $value }} {{ if eq $value
             1.0 }}error{{ else }}errors{{ end }}. Check its cable, then run smartctl'
         expr: |-
-          (
-            sum by (job, instance, pool, vdev) (zfs_vdev_errors_total{type=~"read|write|checksum"})
-            * on (job, instance, pool, vdev) group_left (disk) zfs_vdev_info{type=~"disk|file"}
-          ) > 0 and on (job, instance, pool, vdev) zfs_vdev_state{state="online"} == 1
-        for: 2m
-        keep_firing_for: 10m
+          gjallarhorn:alert:value{alertname="ZfsDeviceErrors",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ZfsDeviceErrors",severity="warning"} >= 120
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: ZfsDiskSlow
         annotations:
@@ -1502,6 +4572,10 @@ spec:
           description: Disk {{ $labels.disk }} ({{ $labels.vdev }}) answered {{ $value }}
             {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} only after more than
             30 seconds within the last hour. One slow disk slows down the whole pool.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsDiskSlow",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsDiskSlow",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsDiskSlow/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
             "…$1" $labels.disk }} in pool {{ $labels.pool }}, slow disk alert cleared'
           runbook_url: /runbooks/ZfsDiskSlow
@@ -1509,12 +4583,11 @@ spec:
             "…$1" $labels.disk }} in pool {{ $labels.pool }} took over 30 s to answer. Check
             its cable, then run smartctl'
         expr: |-
-          (
-            zfs_vdev_slow_ios_total
-            * on (job, instance, pool, vdev) group_left (disk) zfs_vdev_info{type=~"disk|file"}
-          ) - on (job, instance, pool, vdev) group_left () min_over_time(zfs_vdev_slow_ios_total[1h]) > 0
-        keep_firing_for: 10m
+          gjallarhorn:alert:value{alertname="ZfsDiskSlow",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ZfsDiskSlow",severity="warning"} >= 0
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: ZfsSpareFailed
         annotations:
@@ -1523,18 +4596,22 @@ spec:
           description: '{{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool
             }} fails, nothing takes its place. {{- else }}The data of {{ $labels.pool }}
             is safe, reading it may be slower.{{ end }}'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsSpareFailed",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsSpareFailed",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsSpareFailed",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsSpareFailed/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll
             "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool {{ $labels.pool }}, alert cleared'
           runbook_url: /runbooks/ZfsSpareFailed
           summary: '{{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll
             "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool {{ $labels.pool }} failed {{-
             if eq $labels.class "spare" }}, it cannot take over{{ end }}. Replace it'
-        expr: max by (job, instance, pool, vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
-          * on (job, instance, pool, vdev) group_left (class, disk) zfs_vdev_info{class=~"spare|cache"}
-          == 1 unless on (job, instance, pool, vdev) zfs_vdev_aux{reason="spared"}
-        for: 5m
-        keep_firing_for: 10m
+        expr: |-
+          gjallarhorn:alert:value{alertname="ZfsSpareFailed",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ZfsSpareFailed",severity="warning"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: ZfsResilverStalled
         annotations:
@@ -1542,16 +4619,21 @@ spec:
             iostat -v {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} 5`.'
           description: Until the resilver has finished, {{ $labels.pool }} can lose fewer
             disks than it was built for.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsResilverStalled",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsResilverStalled",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsResilverStalled",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsResilverStalled/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver
             alert cleared'
           runbook_url: /runbooks/ZfsResilverStalled
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has not resilvered
             anything for 3 hours. Check dmesg -T'
-        expr: zfs_scan_active{function="resilver"} == 1 and on (job, instance, pool) changes(zfs_scan_issued_bytes{function="resilver"}[15m])
-          == 0
-        for: 3h
-        keep_firing_for: 10m
+        expr: |-
+          gjallarhorn:alert:value{alertname="ZfsResilverStalled",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ZfsResilverStalled",severity="warning"} >= 10800
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: ZfsScrubOverdue
         annotations:
@@ -1560,6 +4642,10 @@ spec:
             `cat /etc/cron.d/zfsutils-linux`.'
           description: A scrub reads all data and repairs silent corruption while there
             is still a good copy.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsScrubOverdue",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsScrubOverdue",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsScrubOverdue/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub
             alert cleared'
           runbook_url: /runbooks/ZfsScrubOverdue
@@ -1567,46 +4653,32 @@ spec:
             for {{ $value }} days. Run zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool }}'
         expr: |-
-          floor(
-            (
-              time() - (
-                last_over_time(zfs_pool_last_scrub_completed_timestamp_seconds[1h])
-                or on (job, instance, pool)
-                (
-                  last_over_time(zfs_pool_first_seen_timestamp_seconds[1h])
-                  and on (job, instance, pool) last_over_time(zfs_pool_info[1h])
-                )
-              )
-            ) / 86400
-          ) >= 35 unless on (job, instance, pool) (
-            last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
-            unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
-          )
-        for: 1h
+          gjallarhorn:alert:value{alertname="ZfsScrubOverdue",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ZfsScrubOverdue",severity="warning"} >= 3600
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: ZfsPoolCapacity
         annotations:
           action: 'See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.*
             .*)$" "''$1''" $labels.pool }}`. Delete the oldest snapshots first.'
           description: ZFS slows down above 90 %, and writes fail when the pool is full.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolCapacity",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolCapacity",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolCapacity/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, 90 % full alert
             cleared'
           runbook_url: /runbooks/ZfsPoolCapacity
           summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} is {{ $value
             }} % full. Delete old snapshots or add disks'
         expr: |-
-          floor(100 * (
-            1 - last_over_time(zfs_pool_available_bytes[1h]) / last_over_time(zfs_pool_usable_bytes[1h])
-            or
-            last_over_time(zfs_pool_allocated_bytes[1h]) / last_over_time(zfs_pool_size_bytes[1h])
-          )) >= 90 or floor(100 * (
-            1 - last_over_time(zfs_pool_available_bytes[1h]) / last_over_time(zfs_pool_usable_bytes[1h])
-            or
-            last_over_time(zfs_pool_allocated_bytes[1h]) / last_over_time(zfs_pool_size_bytes[1h])
-          )) >= 88 and on (job, instance, pool) ALERTS{alertname="ZfsPoolCapacity",alertstate="firing"}
-        for: 15m
+          gjallarhorn:alert:value{alertname="ZfsPoolCapacity",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolCapacity",severity="warning"} >= 900
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: warning
       - alert: ZfsPoolFull
         annotations:
@@ -1614,6 +4686,10 @@ spec:
             .*)$" "''$1''" $labels.pool }}`. Delete snapshots, or files that you can recreate.'
           description: The pool is full, or will be within 12 hours at this rate. Then every
             write fails with "no space left on device".
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolFull",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolFull",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolFull/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full
             alert cleared'
           runbook_url: /runbooks/ZfsPoolFull
@@ -1621,20 +4697,9 @@ spec:
             }} % full, writes {{ if eq $value 100.0 }}fail{{ else }}will soon fail{{ end
             }}. Delete old snapshots now'
         expr: |-
-          floor(100 * (
-            1 - last_over_time(zfs_pool_available_bytes[1h]) / last_over_time(zfs_pool_usable_bytes[1h])
-            or
-            last_over_time(zfs_pool_allocated_bytes[1h]) / last_over_time(zfs_pool_size_bytes[1h])
-          )) >= 95 and on (job, instance, pool) (
-            last_over_time(zfs_pool_available_bytes[1h]) + 12 * 3600 * deriv(zfs_pool_available_bytes[6h])
-            or
-            last_over_time(zfs_pool_size_bytes[1h]) - clamp_max(last_over_time(zfs_pool_size_bytes[1h]) / 32, 128 * 2^30)
-            - last_over_time(zfs_pool_allocated_bytes[1h]) - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])
-          ) <= 0.001 * last_over_time(zfs_pool_size_bytes[1h]) or floor(100 * (
-            1 - last_over_time(zfs_pool_available_bytes[1h]) / last_over_time(zfs_pool_usable_bytes[1h])
-            or
-            last_over_time(zfs_pool_allocated_bytes[1h]) / last_over_time(zfs_pool_size_bytes[1h])
-          )) >= 94 and on (job, instance, pool) ALERTS{alertname="ZfsPoolFull",alertstate="firing"}
-        for: 5m
+          gjallarhorn:alert:value{alertname="ZfsPoolFull",severity="critical"}
+          and gjallarhorn:alert:lasted{alertname="ZfsPoolFull",severity="critical"} >= 300
         labels:
+          alert_group: ""
+          alert_id: ""
           severity: critical

@@ -102,16 +102,11 @@ pub enum Pace {
 }
 
 impl Pace {
-    /// Seconds instead of a span such as `10m`.
-    fn seconds(self, span: &str) -> u64 {
-        let (number, unit) = span.split_at(span.len().saturating_sub(1));
-        let unit = match unit {
-            "s" => 1,
-            "m" => 60,
-            _ => 3600,
-        };
+    /// The seconds to wait instead of `shipped`.
+    fn seconds(self, shipped: u64) -> u64 {
         match self {
-            Pace::InOrder => (number.parse::<u64>().unwrap_or(1) * unit / 20).clamp(1, 30),
+            _ if shipped == 0 => 0,
+            Pace::InOrder => (shipped / 20).clamp(1, 30),
             _ => 5,
         }
     }
@@ -167,13 +162,14 @@ impl Prometheus {
         self.running.signal(Signal::SIGHUP)
     }
 
-    /// The alerts it holds, pending ones included, as its API gives them.
+    /// The names of the alerts whose fault it sees, whether they fire already or not.
     ///
     /// # Errors
     /// When it does not answer.
-    pub fn alerts(&self) -> Result<serde_json::Value> {
-        let reply = http::get(&format!("http://127.0.0.1:{}/api/v1/alerts", self.port))?;
-        serde_json::from_slice(&reply.body).context("read the alerts of Prometheus")
+    pub fn faults(&self) -> Result<Vec<String>> {
+        let series = self.query("gjallarhorn:alert:state{alert_state=\"fault\"}")?;
+        let series = series.as_array().into_iter().flatten();
+        Ok(series.filter_map(|one| one["metric"]["alertname"].as_str()).map(str::to_owned).collect())
     }
 
     /// The value of the first series that a query finds now.
@@ -181,10 +177,14 @@ impl Prometheus {
     /// # Errors
     /// When it does not answer or the answer is none.
     pub fn value(&self, query: &str) -> Result<Option<f64>> {
+        Ok(self.query(query)?[0]["value"][1].as_str().and_then(|value| value.parse().ok()))
+    }
+
+    fn query(&self, query: &str) -> Result<serde_json::Value> {
         let reply = http::get(&format!("http://127.0.0.1:{}/api/v1/query?query={}", self.port, escaped(query)))?;
         let answer: serde_json::Value = serde_json::from_slice(&reply.body).context("read the answer of Prometheus")?;
         ensure!(answer["status"] == "success", "Prometheus did not like {query}: {answer}");
-        Ok(answer["data"]["result"][0]["value"][1].as_str().and_then(|value| value.parse().ok()))
+        Ok(answer["data"]["result"].clone())
     }
 
     /// Its log so far.
@@ -229,9 +229,14 @@ const WINDOWS: [(&str, &str); 5] =
 
 /// A line of a rule file whose waiting is cut short.
 fn hastened(line: &str, pace: Pace) -> String {
-    let (indent, words) = line.split_at(line.len() - line.trim_start().len());
-    let line = match words.split_once(": ") {
-        Some((key @ ("for" | "keep_firing_for"), span)) => format!("{indent}{key}: {}s", pace.seconds(span)),
+    // The lines that end with the seconds of an alert's `for` and `clears_after`.
+    let waits = line.contains("gjallarhorn:alert:lasted{alertname")
+        || line.contains("time() - gjallarhorn:alert:open{alertname");
+    let (start, last) = line.rsplit_once(' ').unwrap_or(("", line));
+    let line = match last.parse() {
+        Ok(seconds) if waits => format!("{start} {}", pace.seconds(seconds)),
+        // A count shows health if there is data from the beginning of its window.
+        _ if start.ends_with(" offset") && !line.contains("gjallarhorn:") => format!("{start} 10s"),
         _ if COUNTS.iter().any(|function| line.contains(function)) => {
             WINDOWS.iter().fold(line.to_owned(), |line, (window, short)| line.replace(window, short))
         }
@@ -278,11 +283,12 @@ mod tests {
 
     #[test]
     fn only_waiting_is_cut_short_and_its_order_stays() {
-        let lines = |pace| {
-            ["  for: 3m", "for: 6h", "a: increase(b[1d]) > 10", "a: b offset [1d]"].map(|line| hastened(line, pace))
-        };
-        let rest = ["a: increase(b[1m]) > 10\n", "a: b offset [1d]\n"];
-        assert_eq!(lines(Pace::InOrder), ["  for: 9s\n", "for: 30s\n", rest[0], rest[1]]);
-        assert_eq!(lines(Pace::Hasty("")), ["  for: 5s\n", "for: 5s\n", rest[0], rest[1]]);
+        let wait = |seconds: u64| format!("  and gjallarhorn:alert:lasted{{alertname=\"A\"}} >= {seconds}\n");
+        let short = |pace| [0, 180, 21_600].map(|seconds| hastened(wait(seconds).trim_end(), pace));
+        assert_eq!(short(Pace::InOrder), [0, 9, 30].map(wait));
+        assert_eq!(short(Pace::Hasty("")), [0, 5, 5].map(wait));
+        let others = ["increase(b[1d]) > 10", "b offset 15m", "max_over_time(b[1d]) >= 3"];
+        let expected = ["increase(b[1m]) > 10\n", "b offset 10s\n", "max_over_time(b[1d]) >= 3\n"];
+        assert_eq!(others.map(|line| hastened(line, Pace::InOrder)), expected);
     }
 }

@@ -50,6 +50,7 @@ impl KnownMetrics {
         gjallarhorn_exporter::tables()
             .fold(Self::default(), Self::with_table)
             .with_table(gjallarhorn_router::families::TABLE)
+            .with_recorded()
             .with_foreign(&crate::tree::read(&foreign)?)
     }
 
@@ -75,6 +76,15 @@ impl KnownMetrics {
             labels.insert("le".to_owned(), None);
             self.0.insert(format!("{}_bucket", family.name), labels);
         }
+        self
+    }
+
+    /// Adds the series in which the rules remember their alerts, with the labels that are not those of a single alert.
+    fn with_recorded(mut self) -> Self {
+        let own = ["alertname", "severity", "alert_group", "alert_id", "alert_state", "cluster"];
+        let labels: BTreeMap<String, Values> =
+            own.iter().chain(TARGET).map(|name| ((*name).to_owned(), None)).collect();
+        self.0.extend(gjallarhorn_rules::RECORDED.iter().map(|name| ((*name).to_owned(), labels.clone())));
         self
     }
 

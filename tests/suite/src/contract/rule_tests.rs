@@ -63,7 +63,8 @@ pub fn load(rules: &Path) -> Result<Vec<RuleTest>> {
 /// When the text is not a promtool test.
 pub fn parse(text: &str) -> Result<Vec<RuleTest>> {
     let mut value: Value = yaml_serde::from_str(text).context("read a promtool test")?;
-    value.apply_merge().context("apply the merge keys of a promtool test")?;
+    // What is merged may have a merge key of its own.
+    (0..2).try_for_each(|_| value.apply_merge()).context("apply the merge keys of a promtool test")?;
     let file: File = yaml_serde::from_value(value).context("understand a promtool test")?;
     Ok(file.tests.into_iter().flat_map(|test| test.alert_rule_test).collect())
 }

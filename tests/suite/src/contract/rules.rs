@@ -11,10 +11,10 @@ use crate::tree;
 /// One alerting rule.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Alert {
-    /// The alert's name.
-    #[serde(rename = "alert")]
+    /// The alert's name; empty for a recording rule.
+    #[serde(rename = "alert", default)]
     pub name: String,
-    /// PromQL.
+    /// PromQL: the condition and the data that shows health, which are in a recording rule if the alert has one.
     pub expr: String,
     /// Static labels.
     #[serde(default)]
@@ -34,8 +34,7 @@ struct Group {
     rules: Vec<Alert>,
 }
 
-/// The folders of the rules.
-pub const SETS: &[&str] = &["essential", "house", "optional"];
+pub use gjallarhorn_rules::SETS;
 
 /// All alerts of all rule files.
 ///
@@ -67,5 +66,16 @@ pub fn load_set(folder: &Path) -> Result<Vec<Alert>> {
 /// When the text is not a rule file.
 pub fn parse(text: &str) -> Result<Vec<Alert>> {
     let file: File = yaml_serde::from_str(text).context("read a rule file")?;
-    Ok(file.groups.into_iter().flat_map(|group| group.rules).collect())
+    let rules = file.groups.into_iter().flat_map(|group| group.rules);
+    let (recorded, mut alerts): (Vec<Alert>, Vec<Alert>) = rules.partition(|rule| rule.name.is_empty());
+    for alert in &mut alerts {
+        let is_own = |rule: &&Alert| {
+            rule.labels.get("alertname") == Some(&alert.name)
+                && rule.labels.get("severity") == alert.labels.get("severity")
+        };
+        if let Some(observation) = recorded.iter().find(is_own) {
+            alert.expr.clone_from(&observation.expr);
+        }
+    }
+    Ok(alerts)
 }

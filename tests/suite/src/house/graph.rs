@@ -36,6 +36,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("gjallarhorn-service", &["gjallarhorn-metrics"]),
     ("gjallarhorn-host", &["gjallarhorn-service"]),
     ("gjallarhorn-release", &["gjallarhorn-service"]),
+    ("gjallarhorn-rules", &[]),
     ("gjallarhorn-zfs", &["gjallarhorn-service"]),
     (
         ROLE,

@@ -139,7 +139,7 @@ impl<'a> ScenarioRun<'a> {
     pub(super) fn wait_for_alerts(&self) -> Result<()> {
         let mut seen = Vec::new();
         let found = until("the alerts", EXPECTED_TIMEOUT, || {
-            seen = alert_names(&self.prometheus.alerts().ok()?);
+            seen = self.prometheus.faults().ok()?;
             self.scenario.alerts.iter().all(|alert| seen.iter().any(|name| name == alert)).then_some(())
         });
         found.with_context(|| format!("wanted {:?}, seen {seen:?}", self.scenario.alerts))
@@ -289,12 +289,6 @@ impl<'a> ScenarioRun<'a> {
             self.exporters.iter().map(|one| format!("{}\n{}", one.host(), one.log())).collect::<String>()
         })
     }
-}
-
-/// The names of all pending and firing alerts.
-fn alert_names(alerts: &serde_json::Value) -> Vec<String> {
-    let all = alerts["data"]["alerts"].as_array().map(Vec::as_slice).unwrap_or_default();
-    all.iter().filter_map(|alert| alert["labels"]["alertname"].as_str()).map(str::to_owned).collect()
 }
 
 fn number_of(address: &str) -> Option<u8> {

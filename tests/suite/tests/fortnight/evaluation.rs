@@ -1,20 +1,16 @@
 //! Evaluates the alert rules that ship over the samples of a household, with promtool.
-//!
-//! promtool only compares. So it is told that no alert fires, and says which ones do.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-use std::time::Duration;
+use std::ops::Range;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_engine::Labels;
-use gjallarhorn_rig::chain::peer;
-use gjallarhorn_rig::place::{checkout, temporary};
+use gjallarhorn_rig::place::checkout;
+use gjallarhorn_suite::phone::{Message, Phone};
+use gjallarhorn_suite::promtool::{self, label_sets};
 
 use super::household::Household;
-
-/// A fortnight takes minutes.
-const TIMEOUT: Duration = Duration::from_secs(1800);
 
 /// The alerts of a household.
 #[derive(Debug, Default)]
@@ -23,6 +19,25 @@ pub(super) struct Evaluation {
     pub(super) firing: BTreeMap<u64, BTreeSet<Labels>>,
     /// The annotations of each alert when it began to fire.
     pub(super) annotations: BTreeMap<Labels, Labels>,
+}
+
+impl Evaluation {
+    /// Sends the alerts of some minutes to a phone, and returns all its messages so far.
+    pub(super) fn send<'a>(&self, phone: &'a mut Phone, time: Range<u64>) -> Result<&'a [Message]> {
+        for (minute, firing) in self.firing.range(time.clone()) {
+            let second = minute * 60;
+            let alert = |labels: &Labels| {
+                let mut annotations = self.annotations.get(labels).cloned().unwrap_or_default();
+                if let Some(evidence) = annotations.get_mut("evidence") {
+                    *evidence =
+                        format!("fault {second} {second} {}", evidence.splitn(4, ' ').last().unwrap_or_default());
+                }
+                (labels.clone(), annotations)
+            };
+            phone.evaluated(second, &firing.iter().map(alert).collect())?;
+        }
+        phone.wait_until(time.end * 60 - 1)
+    }
 }
 
 /// Evaluates the rules at each scrape.
@@ -62,14 +77,8 @@ fn annotations(household: &Household, began: &BTreeMap<Labels, u64>) -> Result<B
     }
     let output = run(household, &expectations)?;
     let mut found = BTreeMap::new();
-    let mut last = None;
-    for line in output.lines().map(str::trim_start) {
-        if line.starts_with("Labels:{") {
-            last = label_sets(line)?.pop();
-        } else if line.starts_with("Annotations:{") {
-            let (labels, annotations) = (last.take().context("labels before annotations")?, label_sets(line)?.pop());
-            found.entry(labels).or_insert(annotations.context("annotations")?);
-        }
+    for (labels, annotations) in promtool::alerts(&output)?.into_values().flatten() {
+        found.entry(labels).or_insert(annotations);
     }
     ensure!(began.keys().all(|labels| found.contains_key(labels)), "an alert has no annotations:\n{output}");
     Ok(found)
@@ -85,30 +94,5 @@ fn run(household: &Household, expectations: &str) -> Result<String> {
     for (series, values) in household.series() {
         writeln!(text, "      - {{series: '{series}', values: '{values}'}}")?;
     }
-    let folder = temporary()?;
-    let file = folder.path().join("test.yaml");
-    std::fs::write(&file, text + expectations)?;
-    let mut running = peer("promtool").args(["test", "rules"]).arg(&file).start()?;
-    let status = running.ended(TIMEOUT)?;
-    let output = running.log();
-    ensure!(output.contains("SUCCESS") || output.contains("got:"), "promtool ended with {status}:\n{output}");
-    Ok(output)
-}
-
-/// All `{name="value", …}` in a line.
-fn label_sets(line: &str) -> Result<Vec<Labels>> {
-    let mut sets = Vec::new();
-    let mut rest = line;
-    while let Some((_, inner)) = rest.split_once('{') {
-        let mut labels = Labels::new();
-        rest = inner;
-        while let Some((name, after)) = rest.split_once('=').filter(|_| !rest.starts_with('}')) {
-            let mut values = serde_json::Deserializer::from_str(after).into_iter::<String>();
-            let value = values.next().context("a value")?.with_context(|| after.to_owned())?;
-            rest = &after[values.byte_offset()..];
-            labels.insert(name.trim_start_matches([',', ' ']).to_owned(), value);
-        }
-        sets.push(labels);
-    }
-    Ok(sets)
+    promtool::differences(&(text + expectations))
 }

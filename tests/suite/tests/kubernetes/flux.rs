@@ -43,7 +43,7 @@ fn bootstrap(node: &Node) -> Result<()> {
 fn raise_threshold(node: &Node, percent: u32) -> Result<Duration> {
     let (old, new) = (format!(">= {}", percent - 1), format!(">= {percent}"));
     let has_rule =
-        || prometheus(node, "rules?rule_name[]=ZfsPoolCapacity").ok().map(|rule| rule.to_string().contains(&new));
+        || prometheus(node, "rules?rule_group[]=gjallarhorn-zfs").ok().map(|rule| rule.to_string().contains(&new));
     ensure!(has_rule() == Some(false), "Prometheus has `{new}` before the commit");
     node.shell(&commit(&format!("sed -i 's/{old}/{new}/' gjallarhorn/parts/monitoring/manifests.yaml")))?;
     let pushed = Timestamp::now();

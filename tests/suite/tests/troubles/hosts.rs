@@ -192,7 +192,7 @@ fn a_prometheus_without_disk_space_says_that_no_alert_can_fire() -> Result<()> {
     let path = |name: &str| -> PathBuf { folder.path().join(name) };
     fs::create_dir(path("data"))?;
     let rules = fs::read_to_string(checkout().join("rules/essential/prometheus.yaml"))?;
-    fs::write(path("rules.yaml"), rules.replace("for: 5m", "for: 5s"))?;
+    fs::write(path("rules.yaml"), rules.replace("for: 300s", "for: 5s"))?;
     let config = "global: {scrape_interval: 1s, evaluation_interval: 1s}
 rule_files: [rules.yaml]
 scrape_configs: [{job_name: itself, static_configs: [{targets: ['127.0.0.1:PORT']}]}]";

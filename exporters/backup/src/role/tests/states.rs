@@ -415,7 +415,7 @@ fn alerts(pages: &BTreeMap<String, Page>) -> BTreeMap<String, Vec<String>> {
             let is_time = labels.contains("_timestamp_seconds{") && value > 0.0;
             let value = if is_time { value - (NOON - END) as f64 } else { value };
             let labels = labels.replacen('{', &format!("{{instance=\"{name}\","), 1);
-            series.push(json!({"series": labels, "values": format!("_x234 {value}x5")}));
+            series.push(json!({"series": labels, "values": format!("_x234 {value}x6")}));
         }
     }
     let expression = "count by (alertname, instance) (ALERTS{alertstate=\"firing\"})";

@@ -1,0 +1,80 @@
+//! The format of the files in `rules/source`. Its README describes the keys.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct File {
+    pub(crate) groups: Vec<Group>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Group {
+    pub(crate) name: String,
+    /// Parts of expressions, by name.
+    #[serde(default)]
+    pub(crate) terms: BTreeMap<String, String>,
+    pub(crate) rules: Vec<Alert>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Alert {
+    #[serde(rename = "alert")]
+    pub(crate) name: String,
+    #[serde(default)]
+    pub(crate) numbers: BTreeMap<String, f64>,
+    #[serde(rename = "for", default)]
+    pub(crate) wait: Span,
+    /// The fault.
+    pub(crate) expr: String,
+    /// What keeps the alert firing, but would not start it.
+    #[serde(rename = "while")]
+    pub(crate) stays: Option<String>,
+    pub(crate) identity: Option<Vec<String>>,
+    pub(crate) healthy: Option<String>,
+    /// How long the fault must be away before health counts.
+    #[serde(default)]
+    pub(crate) clears_after: Span,
+    pub(crate) removed: Option<String>,
+    /// False for a plain rule of Prometheus, which also works while nothing can be stored.
+    pub(crate) remembered: Option<bool>,
+    pub(crate) labels: Labels,
+    pub(crate) annotations: BTreeMap<String, String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Labels {
+    pub(crate) severity: String,
+}
+
+/// A duration in whole seconds.
+#[derive(Clone, Copy, Default, Deserialize)]
+#[serde(try_from = "String")]
+pub(crate) struct Span(pub(crate) u64);
+
+impl TryFrom<String> for Span {
+    type Error = String;
+
+    fn try_from(text: String) -> Result<Self, String> {
+        let seconds = |(unit, seconds): (&str, u64)| text.strip_suffix(unit)?.parse::<u64>().ok()?.checked_mul(seconds);
+        let found = [("s", 1), ("m", 60), ("h", 3600)].into_iter().find_map(seconds);
+        found.map(Span).ok_or_else(|| format!("`{text}` is not a duration such as 30s, 5m or 1h"))
+    }
+}
+
+impl Span {
+    /// As a message says it.
+    pub(crate) fn words(self) -> String {
+        match self.0 {
+            3600 => "an hour".to_owned(),
+            seconds if seconds > 0 && seconds % 3600 == 0 => format!("{} hours", seconds / 3600),
+            seconds if seconds % 60 == 0 => format!("{} min", seconds / 60),
+            seconds => format!("{seconds} s"),
+        }
+    }
+}

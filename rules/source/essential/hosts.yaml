@@ -1,0 +1,60 @@
+# Disks of hosts. HostDiskFull needs node_exporter, DiskFailing needs smartctl_exporter; without them the rules never fire.
+groups:
+  - name: gjallarhorn-hosts
+    rules:
+      - alert: HostDiskFull
+        # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.
+        numbers: {gibibytes: 2, percent_free: 10}
+        for: 5m
+        expr: |-
+          min by (job, instance, device) (
+            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
+            and node_filesystem_avail_bytes / node_filesystem_size_bytes < ${percent_free} / 100
+          ) < ${gibibytes}
+        while: |-
+          min by (job, instance, device) (
+            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
+            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * ${percent_free} / 100
+          ) < 1.1 * ${gibibytes}
+        identity: [job, instance, device]
+        healthy: node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs"} and node_filesystem_size_bytes
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: only {{ printf "%.1f" $value }} GiB left on the system disk, programs fail when it is
+            full. Delete files
+          over: >-
+            {{ stripPort $labels.instance }}: full disk alert cleared
+          action: >-
+            Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
+          description: >-
+            Databases and logs cannot write to a full disk ({{ $labels.device }}). MicroK8s stops pods when less than 1 GiB is free.
+          runbook_url: /runbooks/HostDiskFull
+
+      - alert: DiskFailing
+        # The disk's own verdict, or a NVMe disk that has used up its spare blocks, is unreliable or read-only (bits 2 and 3). Bit 1 is only
+        # heat. smartctl_exporter leaves out disks that sleep: then there is no data.
+        for: 5m
+        expr: |-
+          group by (job, instance, device) (
+            smartctl_device_smart_status == 0
+            or floor(smartctl_device_critical_warning / 4) % 4 > 0
+            or smartctl_device_available_spare < smartctl_device_available_spare_threshold
+          )
+        identity: [job, instance, device]
+        healthy: smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: disk {{ $labels.device }} reports that it is failing. Check its backup, then replace it
+          over: >-
+            {{ stripPort $labels.instance }}: disk {{ $labels.device }}, failing disk alert cleared
+          action: >-
+            Make sure that there is a good backup of what is on it, then replace it.
+            {{- with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device) }}
+            {{- with (first .).Labels }} It is a {{ .model_name }} with the serial number {{ .serial_number }}.{{ end }}{{ end }}
+          description: >-
+            Disks that report this often stop within days or weeks. In a ZFS pool, the other disks still have the data.
+          runbook_url: /runbooks/DiskFailing

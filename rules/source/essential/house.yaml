@@ -1,0 +1,285 @@
+# What a house depends on: disks with ext4, memory, mains, internet and websites.
+#
+# How these rules are made:
+# - One cause gives one alert: each layer of the network is only reported if the one below it works, and these alerts are about the
+#   house, so they name no host. rules/inhibitions.yaml keeps only the power cut.
+# - They also take the metrics of blackbox_exporter, if its targets have the label `layer` (gateway, internet, dns or web), and
+#   those of two exporters for NUT.
+groups:
+  - name: gjallarhorn-house
+    terms:
+      # One exporter for NUT leaves out the flags that are not set.
+      ups_status: house_ups_status or network_ups_tools_ups_status or nut_ups_status
+      on_battery: |-
+        max by (ups) (
+          house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}
+        ) == 1
+      gateway: max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"})
+      internet: max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
+      dns: max(house_probe_success{layer="dns"} or probe_success{layer="dns"})
+      websites: |-
+        max by (target) (
+          house_probe_success{layer="web"}
+          or
+          label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
+        )
+      certificate_days: |-
+        max by (target) (
+          house_certificate_expiry_timestamp_seconds
+          or
+          label_replace(probe_ssl_earliest_cert_expiry, "target", "$1", "instance", "(?:https?://)?(.+)")
+        ) / 86400 - time() / 86400
+      # Every exporter that could probe it answers, and none does.
+      website_gone: |-
+        on () (house_probe_success or probe_success)
+        unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
+        unless on (target) ${websites}
+    rules:
+      - alert: DiskErrors
+        # Not the number of errors: it stays until the disk is repaired.
+        numbers: {seconds: 86400}
+        expr: time() - house_filesystem_last_error_timestamp_seconds < ${seconds}
+        identity: [job, instance, device]
+        healthy: house_filesystem_last_error_timestamp_seconds or house_filesystem_errors
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: disk {{ $labels.device }} has errors, it may be read-only now. Save its data and replace it
+          over: >-
+            {{ stripPort $labels.instance }}: disk {{ $labels.device }}, errors alert cleared
+          action: >-
+            Copy what you need from it first: `lsblk /dev/{{ $labels.device }}` shows its folder. Then look at
+            `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
+          description: >-
+            The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks
+            writable.
+          runbook_url: /runbooks/DiskErrors
+
+      - alert: EccNotReported
+        for: 1h
+        expr: house_ecc_reported == 0
+        identity: [job, instance]
+        healthy: house_ecc_reported
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver
+          over: >-
+            {{ stripPort $labels.instance }}: memory driver alert cleared
+          action: >-
+            Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to
+            show it first, in its firmware settings.
+          description: >-
+            The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that were
+            corrected nor those that were not.
+          runbook_url: /runbooks/EccNotReported
+
+      - alert: MainsLost
+        # A UPS that measures the runtime of its battery (CAL) is on battery on purpose.
+        for: 30s
+        expr: |-
+          ${on_battery}
+          unless on (ups) house_ups_status{status="CAL"} == 1
+        identity: [ups]
+        healthy: ${ups_status}
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ or $labels.ups "UPS" }}: power cut
+            {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q}) / 60` $labels.ups) }}, the battery lasts {{ printf "%.0f" (first .).Value }} min
+            {{- else }}, running on battery{{ end }}. Shut down what can wait
+          over: >-
+            {{ or $labels.ups "UPS" }}: power cut alert cleared
+          action: >-
+            Look whether the whole house is without power or only a fuse is out. If it lasts, shut down servers with disks before the
+            battery is empty: `systemctl poweroff`.
+          description: >-
+            The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
+          runbook_url: /runbooks/MainsLost
+
+      - alert: UpsBatteryLow
+        # After a power cut the battery is low too, but is being charged.
+        expr: |-
+          max by (ups) (
+            house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}
+          ) == 1
+          and
+          ${on_battery}
+        identity: [ups]
+        healthy: ${ups_status}
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ or $labels.ups "UPS" }}: battery nearly empty, everything on it stops within minutes. Shut down now
+          over: >-
+            {{ or $labels.ups "UPS" }}: low battery alert cleared
+          action: >-
+            Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.
+          description: >-
+            There is no mains power, and the battery lasts only for a few minutes.
+          runbook_url: /runbooks/UpsBatteryLow
+
+      - alert: UpsBatteryOld
+        for: 1h
+        expr: |-
+          max by (ups) (
+            house_ups_status{status="RB"} or network_ups_tools_ups_status{flag="RB"} or nut_ups_status{status="RB"}
+          ) == 1
+        identity: [ups]
+        healthy: ${ups_status}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ or $labels.ups "UPS" }}: battery is worn out, the next power cut stops everything. Order a new one
+          over: >-
+            {{ or $labels.ups "UPS" }}: worn battery alert cleared
+          action: >-
+            Order the battery for this model; most can be replaced while the UPS runs. Then start a test:
+            `upscmd {{ or $labels.ups "UPS" }} test.battery.start`.
+          description: >-
+            The UPS has tested its battery and asks for a new one.
+          runbook_url: /runbooks/UpsBatteryOld
+
+      - alert: UpsSilent
+        for: 5m
+        expr: house_ups_up == 0
+        identity: [job, instance, ups]
+        healthy: house_ups_up
+        removed: on (job, instance) gjallarhorn_build_info
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.ups }}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable
+          over: >-
+            {{ $labels.ups }}: silent UPS alert cleared
+          action: >-
+            See the reason: `gjallarhorn-exporter explain house` on {{ stripPort $labels.instance }}. Most often unplugging the USB cable
+            and plugging it in again helps.
+          description: >-
+            Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
+          runbook_url: /runbooks/UpsSilent
+
+      - alert: GatewayDown
+        # Some routers ignore pings. As long as something outside answers, the router works.
+        for: 3m
+        expr: |-
+          ${gateway} == 0
+          unless
+          ${internet} == 1
+        identity: []
+        healthy: ${gateway} or ${internet} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            home: the router does not answer, nothing gets in or out. Restart it
+          over: >-
+            home: router alert cleared
+          action: >-
+            Look at the router's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
+          description: >-
+            Neither the router nor anything outside of the house answers.
+          runbook_url: /runbooks/GatewayDown
+
+      - alert: InternetDown
+        for: 5m
+        expr: |-
+          ${internet} == 0
+          unless
+          ${gateway} == 0
+        while: ${internet} == 0
+        identity: []
+        healthy: ${internet}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            home: no internet, nothing outside of the house answers. Check the modem, then call the provider
+          over: >-
+            home: internet alert cleared
+          action: >-
+            Look at the lights of the modem and restart it. If that does not help, ask the provider about an outage.
+          description: >-
+            Backups to other places, certificates and updates have to wait, and so do these messages.
+          runbook_url: /runbooks/InternetDown
+
+      - alert: DnsDown
+        for: 3m
+        expr: |-
+          ${dns} == 0
+          and
+          ${internet} == 1
+        while: ${dns} == 0
+        identity: []
+        healthy: ${dns}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            home: names are not resolved, the internet itself works. Restart the DNS server (router, Pi-hole)
+          over: >-
+            home: DNS alert cleared
+          action: >-
+            Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.
+          description: >-
+            For most programs this is the same as no internet: websites do not open, and images are not pulled.
+          runbook_url: /runbooks/DnsDown
+
+      - alert: WebsiteDown
+        for: 10m
+        expr: |-
+          ${websites} == 0
+          unless on ()
+          min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
+        while: ${websites} == 0
+        identity: [target]
+        healthy: ${websites}
+        removed: ${website_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: website does not work, internet and DNS do. Check its pod and the ingress
+          over: >-
+            {{ $labels.target }}: website alert cleared
+          action: >-
+            See how it fails: `curl -vk https://{{ $labels.target }}`. An error 502 or 503 comes from the ingress: its pod does not run.
+          description: >-
+            It does not answer, or answers with an error.
+          runbook_url: /runbooks/WebsiteDown
+
+      - alert: WebsiteCertExpiring
+        # Some certificates are valid for six days and replaced every few days. Those are only reported if that stops, or if the new one
+        # has expired.
+        numbers: {days: 7}
+        for: 1h
+        expr: |-
+          ${certificate_days} < ${days}
+          unless on (target) (
+            changes(house_certificate_expiry_timestamp_seconds[4d]) > 0
+            and house_certificate_expiry_timestamp_seconds > time()
+          )
+        identity: [target]
+        healthy: ${certificate_days}
+        removed: ${website_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: certificate
+            {{- if le $value 0.0 }} has expired, browsers refuse the website
+            {{- else if lt $value 2.0 }} ends in less than 2 days, then browsers refuse it
+            {{- else }} ends in {{ printf "%.0f" $value }} days, then browsers refuse it{{ end }}. Renew it
+          over: >-
+            {{ $labels.target }}: certificate alert cleared
+          action: >-
+            See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.
+          description: >-
+            Certificates are renewed weeks before their end. This one was not.
+          runbook_url: /runbooks/WebsiteCertExpiring

@@ -1,0 +1,64 @@
+# Hosts whose settings have changed. `node_conformity_ok` is 1 where a check passes and absent where it does not apply.
+groups:
+  - name: gjallarhorn-node
+    terms:
+      # All sources of the role can be read, so the check is ignored in the configuration or no longer applies.
+      check_ignored: |-
+        on (job, instance) node_conformity_info
+        unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1
+      hostname_checks: node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}
+    rules:
+      - alert: NodeSwapOn
+        for: 1m
+        expr: node_conformity_ok{check="swap_off"} == 0
+        identity: [job, instance]
+        healthy: node_conformity_ok{check="swap_off"}
+        removed: ${check_ignored}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $known := query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
+            {{ $on := query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device" -}}
+            {{ stripPort $labels.instance }}: swap is on
+            {{- if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance) }} again{{ end }} (
+            {{- with $on }}{{ reReplaceAll "^/dev/" "" (first .).Labels.device }}
+            {{- if gt (len .) 1 }} and {{ len (slice . 1) }} more{{ end }}, {{ end -}}
+            {{ if and $known (ne (first $known).Labels.by "unknown") }}brought back by {{ reReplaceAll "_" "-" (first $known).Labels.by }}
+            {{- else }}cause unknown{{ end }})
+          over: >-
+            {{ stripPort $labels.instance }}: swap alert cleared
+          action: >-
+            Turn it off: `swapoff -a`. Then remove what turns it on, or it is back after the next reboot: the runbook has the commands.
+          description: >-
+            Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow. MicroK8s does
+            not refuse to run with swap.
+          runbook_url: /runbooks/NodeSwapOn
+
+      - alert: NodeHostnameMismatch
+        for: 15m
+        expr: min by (job, instance) (${hostname_checks}) == 0
+        identity: [job, instance]
+        healthy: |-
+          ${hostname_checks}
+          # The check that failed has to be among those that pass.
+          unless on (job, instance) (last_over_time(${hostname_checks}[1d]) == 0 unless on (job, instance, check) ${hostname_checks})
+        removed: ${check_ignored}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}:
+            {{- with query (printf `node_conformity_info{instance=%q}` $labels.instance) }}{{ with (first .).Labels }}
+            {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{ .hostname }}" on the host. Rename one
+            {{- else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance) }} hostname "{{ .hostname }}" becomes "{{ .etc_hostname }}" after a reboot. Fix /etc/hostname
+            {{- else }} hostname "{{ .hostname }}" is not a valid Kubernetes node name. Rename the host{{ end -}}
+            {{ end }}{{ else }} hostname and node name differ. Run gjallarhorn-exporter explain node{{ end }}
+          over: >-
+            {{ stripPort $labels.instance }}: hostname alert cleared
+          action: >-
+            Choose one lowercase name and set it on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when
+            the node leaves and joins again (runbook).
+          description: >-
+            Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
+          runbook_url: /runbooks/NodeHostnameMismatch

@@ -1,0 +1,118 @@
+# Raspberry Pis: power supply and heat. Both slow a node down, and a weak supply corrupts SD cards, without a line in any log.
+#
+# How these rules are made:
+# - One alert per board. Clock, fan and temperature go into the annotations, not into the labels.
+# - Voltage drops are shorter than a scrape interval: the rule reads the exporter's counter, not the state at the scrape.
+# - A board that cannot be read is covered by ExporterDown and SourceStale.
+# - A weak supply throttles the CPU too, and heat is why a hot board is slow: rules/inhibitions.yaml
+#   keeps only the cause.
+groups:
+  - name: gjallarhorn-pi
+    terms:
+      temperature: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+      throttled: rpi_throttle_active{condition=~"throttled|frequency_capped"}
+      # One degree below the limit at which the firmware throttles as far as it can (85 °C unless it says otherwise).
+      too_hot: |-
+        min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
+        or on (job, instance)
+        group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
+        or on (job, instance)
+        group by (job, instance) (rpi_temperature_celsius) * ${celsius_without_firmware}
+    rules:
+      - alert: PiUnderVoltage
+        # The value is the number of drops in ten minutes; 0 means that the voltage was low the whole time. `floor` because
+        # increase() extrapolates to the whole window.
+        clears_after: 5m
+        expr: |-
+          floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+          or
+          0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0
+        identity: [job, instance]
+        healthy: |-
+          rpi_throttle_events_total{condition="under_voltage"}
+          or rpi_throttle_active{condition="under_voltage"}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: power supply too weak:
+            {{ if gt $value 0.0 }}{{ $value }} voltage {{ if eq $value 1.0 }}drop{{ else }}drops{{ end }} in 10 min
+            {{- else }}below 4.63 V the whole time{{ end }}. Check cable and charger
+          over: >-
+            {{ stripPort $labels.instance }}: power supply alert cleared
+          action: >-
+            Use a short, thick cable and the official power supply for this board. If it must keep running until then, unplug USB
+            disks: they draw the most power.
+          description: >-
+            The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD card or resets
+            the board.
+          runbook_url: /runbooks/PiUnderVoltage
+
+      - alert: PiThrottled
+        # The firmware throttles on and off every few seconds, so "within the last 90 s" is what has to last: a single blip does not fire.
+        # If scrapes are further apart, the last one counts.
+        for: 2m
+        clears_after: 5m
+        expr: |-
+          max by (job, instance) (
+            max_over_time(${throttled}[90s])
+            or ${throttled}
+          ) == 1
+        identity: [job, instance]
+        healthy: ${throttled}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
+            {{ stripPort $labels.instance }}: CPU
+            {{- with query (printf `min(min_over_time(rpi_clock_measured_hertz{instance=%q,clock="arm"}[5m])) / 1e9` $labels.instance) }} at {{ printf "%.1f" (first .).Value }}
+            {{- range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance) }} of {{ printf "%.1f" .Value }}{{ end }} GHz
+            {{- else }} throttled{{ end }}
+            {{- with $hot }}, {{ printf "%.0f" (first .).Value }} °C{{ end -}}
+            .
+            {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
+            {{- else if and $hot (lt (first $hot).Value 70.0) }}Check its power supply
+            {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents
+            {{- else }}Add a fan or improve airflow{{ end }}
+          over: >-
+            {{ stripPort $labels.instance }}: CPU throttling alert cleared
+          action: >-
+            Find the cause: `gjallarhorn-exporter explain pi`. If the board is hot, check fan, dust and airflow. If not, check the power
+            supply.
+          description: >-
+            The firmware runs the CPU slower than Linux asks for. Everything on this board is slow, and tools such as `top` still
+            show full speed.
+          runbook_url: /runbooks/PiThrottled
+
+      - alert: PiTooHot
+        # A board whose firmware cannot be read has no PiThrottled, so this fires earlier there.
+        numbers: {celsius_without_firmware: 80, clears_degrees_below: 3}
+        for: 1m
+        expr: |-
+          ${temperature}
+          >= on (job, instance) (
+            ${too_hot}
+          )
+        while: |-
+          ${temperature}
+          >= on (job, instance) (
+            ${too_hot}
+          ) - ${clears_degrees_below}
+        identity: [job, instance]
+        healthy: ${temperature}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }} °C, throttled to protect itself.
+            {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
+            {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents
+            {{- else }}Add a fan or improve airflow{{ end }}
+          over: >-
+            {{ stripPort $labels.instance }}: CPU temperature alert cleared
+          action: >-
+            Open the case or point a fan at the board. Then see what uses the CPU: `top`.
+          description: >-
+            The CPU is at its temperature limit and runs as slowly as it can. At 110 °C the board switches itself off.
+          runbook_url: /runbooks/PiTooHot

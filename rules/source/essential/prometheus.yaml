@@ -1,0 +1,64 @@
+# Prometheus and Alertmanager themselves, if Prometheus scrapes them.
+groups:
+  - name: gjallarhorn-prometheus
+    rules:
+      - alert: PrometheusNotStoring
+        # If its disk is full, Prometheus drops every sample, also those about itself and those of recording rules. Rules are still
+        # evaluated, but find nothing.
+        for: 5m
+        expr: absent(up)
+        remembered: false
+        labels:
+          severity: critical
+        annotations:
+          summary: "prometheus: stores no data, so no other alert can fire. Check whether its disk is full"
+          over: "prometheus: missing data alert cleared"
+          action: >-
+            On the host of Prometheus: `df -h`. Free some space. Prometheus goes on by itself.
+          description: >-
+            Prometheus has no sample of the last five minutes. Nothing is monitored until it can write to its disk again.
+          runbook_url: /runbooks/PrometheusNotStoring
+
+      - alert: PrometheusNotStoring
+        # It compacts its data every two hours. This fails first when the disk gets full.
+        for: 15m
+        expr: max by (job, instance) (increase(prometheus_tsdb_compactions_failed_total[3h])) > 0
+        identity: [job, instance]
+        healthy: |-
+          prometheus_tsdb_compactions_failed_total
+          and on (job, instance) prometheus_tsdb_compactions_failed_total offset 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: Prometheus cannot compact its data, it stops storing next. Check its disk with df -h
+          over: >-
+            {{ stripPort $labels.instance }}: Prometheus storage alert cleared
+          action: >-
+            Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus -n 100`.
+          description: >-
+            Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert can fire.
+          runbook_url: /runbooks/PrometheusNotStoring
+
+      - alert: AlertmanagerNotSending
+        # Counted when Alertmanager gives up one attempt with its retries. The heartbeat is one every minute. A receiver that restarts
+        # fails once or twice.
+        for: 15m
+        expr: sum by (job, instance, integration) (increase(alertmanager_notifications_failed_total[10m])) > 0
+        identity: [job, instance, integration]
+        healthy: |-
+          alertmanager_notifications_failed_total
+          and on (job, instance, integration) alertmanager_notifications_failed_total offset 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: Alertmanager cannot send by {{ $labels.integration }}, alerts may not reach you. Read its log
+          over: >-
+            {{ stripPort $labels.instance }}: Alertmanager {{ $labels.integration }}, failed messages alert cleared
+          action: >-
+            Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare the token on both sides:
+            `gjallarhorn-router check`.
+          description: >-
+            Alertmanager has failed to deliver by {{ $labels.integration }} for ${for}. It keeps trying.
+          runbook_url: /runbooks/AlertmanagerNotSending

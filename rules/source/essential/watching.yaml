@@ -1,0 +1,451 @@
+# The monitoring itself: exporters, the sources they read, the rules, and the alert router.
+#
+# How these rules are made:
+# - One alert per source, not per pool: when reading a source hangs, it hangs for every pool, and that is one cause.
+#   `gjallarhorn-exporter explain` lists the pools.
+# - A role that was never seen on a host is not missed (`gjallarhorn_role_expected` is 0 there).
+# - Alerts that start with Router cannot rely on the router: deploy/alertmanager/alertmanager.yml also sends them by
+#   Alertmanager's own mail. That mail does not depend on the severity, so only a dead router is critical.
+# - Jobs are found by `gjallarhorn-exporter` and `gjallarhorn-router` in their name (rules/README.md).
+# - Two rules with one name are one alert with two severities. The second leaves out what the first one covers. `&exporter_down`
+#   and `*exporter_down` give both the same texts.
+groups:
+  - name: gjallarhorn-watching
+    terms:
+      exporters: up{job=~".*gjallarhorn-exporter.*"}
+      # Prometheus scrapes other targets, and this one no longer.
+      not_scraped: on () up
+      role_forgotten: |-
+        on (job, instance) gjallarhorn_role_expected
+        unless on (job, instance, role) gjallarhorn_role_expected == 1
+      # The exporter answers, and does not read this source any more or finds that the host does not have it.
+      source_gone: |-
+        on (job, instance) gjallarhorn_build_info
+        unless on (job, instance, role, source) (
+          gjallarhorn_source_blocked_seconds
+          unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+        )
+      # After a restart of the exporter, an attempt that will hang has not been stuck yet, and has no result.
+      source_answers: |-
+        gjallarhorn_source_blocked_seconds
+        and on (job, instance, role, source, item) gjallarhorn_source_up
+    rules:
+      - alert: ExporterDown
+        # Critical where the host had ZFS within the last day, or was the last one that reported its cluster. It keeps its severity after
+        # that day: an alert whose labels change is a new alert. Ten minutes: a server with many disks needs most of them to reboot.
+        for: 10m
+        expr: |-
+          ${exporters} == 0
+          and on (job, instance)
+          (
+            last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
+            or on (job, instance)
+            (last_over_time(quorum_voters[1d]) unless on (cluster) quorum_voters)
+          )
+        while: ${exporters} == 0
+        identity: [job, instance]
+        healthy: ${exporters}
+        removed: ${not_scraped}
+        labels:
+          severity: critical
+        annotations: &exporter_down
+          summary: >-
+            {{ if $labels.instance -}}
+            {{ stripPort $labels.instance }}: exporter is not responding, this host is not monitored. Check power and network
+            {{- else -}}
+            prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml
+            {{- end }}
+          over: >-
+            {{ if $labels.instance }}{{ stripPort $labels.instance }}: exporter down alert cleared{{ else -}}
+            prometheus: missing exporter job alert cleared{{ end }}
+          action: >-
+            {{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort $labels.instance }}`. If it is, run there:
+            `systemctl status gjallarhorn-exporter`.{{ else }}Open the targets page of Prometheus. The name of the job must
+            contain `gjallarhorn-exporter`.{{ end }}
+          description: >-
+            {{ if $labels.instance }}Prometheus has had no answer for ${for}. The host is down or cut off, or its exporter has
+            stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}
+          runbook_url: /runbooks/ExporterDown
+
+      - alert: ExporterDown
+        # A voter that is down has VoterDown, or an alert that explains that. The last part: no exporter is scraped at all, which no
+        # `up == 0` can show. Somebody changed prometheus.yml.
+        for: 10m
+        expr: |-
+          ${exporters} == 0
+          unless on (job, instance)
+          gjallarhorn:alert:observed{alertname="ExporterDown",severity="critical",alert_state="fault"}
+          unless on (instance)
+          label_replace(
+            max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
+            "instance", "$1", "node", "(.+)"
+          )
+          or
+          absent(${exporters})
+        while: |-
+          ${exporters} == 0
+          unless on (job, instance) ALERTS{alertname="ExporterDown",severity="critical"}
+        identity: [job, instance]
+        healthy: ${exporters} or group(${exporters})
+        removed: ${not_scraped}
+        labels:
+          severity: warning
+        annotations: *exporter_down
+
+      - alert: RoleMissing
+        # Ten minutes: after a boot the module may load late.
+        for: 10m
+        expr: |-
+          gjallarhorn_role_expected{role="zfs"} == 1
+          and on (job, instance, role)
+          gjallarhorn_role_active == 0
+        identity: [job, instance, role]
+        healthy: gjallarhorn_role_active == 1
+        removed: ${role_forgotten}
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs
+          over: >-
+            {{ stripPort $labels.instance }}: missing ZFS alert cleared
+          action: >-
+            Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
+          description: >-
+            This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
+          runbook_url: /runbooks/RoleMissing
+
+      - alert: RoleMissing
+        # MicroK8s does not disappear by itself, and the other nodes still watch its cluster.
+        for: 10m
+        expr: |-
+          gjallarhorn_role_expected{role!="zfs"} == 1
+          and on (job, instance, role)
+          gjallarhorn_role_active == 0
+        identity: [job, instance, role]
+        healthy: gjallarhorn_role_active == 1
+        removed: ${role_forgotten}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: nothing found for the {{ $labels.role }} role any more.
+            Run gjallarhorn-exporter discover
+          over: >-
+            {{ stripPort $labels.instance }}: missing {{ $labels.role }} role alert cleared
+          action: >-
+            See what the exporter looks for: `gjallarhorn-exporter discover`.
+          description: >-
+            The exporter monitored this on the host before and does not find it now. It was removed, or a container does not see
+            the host's files.
+          runbook_url: /runbooks/RoleMissing
+
+      - alert: SourceBlocked
+        # A kernel call that does not return. Pools that stall do this too; ZfsPoolStalled then inhibits this.
+        numbers: {seconds: 60}
+        for: 1m
+        expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > ${seconds}
+        while: gjallarhorn_source_blocked_seconds{role="zfs"} > 0
+        identity: [job, instance, role, source]
+        healthy: ${source_answers}
+        removed: ${source_gone}
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: ZFS has not responded for {{ humanizeDuration $value }}, a disk may be dead.
+            Check dmesg -T
+          over: >-
+            {{ stripPort $labels.instance }}: ZFS hang alert cleared
+          action: >-
+            Run `dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they
+            would hang too.
+          description: >-
+            A call from the exporter to ZFS does not return ({{ $labels.source }}). Most often a disk or controller neither
+            answers nor reports an error.
+          runbook_url: /runbooks/SourceBlocked
+
+      - alert: SourceBlocked
+        numbers: {seconds: 60}
+        for: 1m
+        expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > ${seconds}
+        while: gjallarhorn_source_blocked_seconds{role!="zfs"} > 0
+        identity: [job, instance, role, source]
+        healthy: ${source_answers}
+        removed: ${source_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: reading {{ $labels.role }} {{ $labels.source }} has hung for
+            {{ humanizeDuration $value }}, its alerts may not fire. Check dmesg -T
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, hanging read alert cleared
+          action: >-
+            Run `dmesg -T | tail -50` and look for errors of the disk or the firmware.
+          description: >-
+            A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and alerts that
+            need them cannot fire.
+          runbook_url: /runbooks/SourceBlocked
+
+      - alert: SourceStale
+        # Three missed reads and five minutes, or no success at all since the exporter started (then the value is 0). ZFS needs
+        # every source. A board or node lacks some by its model, and what it never had is not missed. Nor is the Pi's device
+        # for root, /dev/vcio, where /dev/vcio_gencmd can be read. Backups have BackupUnreadable, which names the target.
+        numbers: {seconds: 300, missed_reads: 3}
+        for: 5m
+        expr: |-
+          max by (job, instance, role, source) (
+            (
+              time() - gjallarhorn_source_last_success_timestamp_seconds
+              > ${seconds} + ${missed_reads} * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
+            )
+            or
+            (
+              gjallarhorn_source_up == 0
+              unless gjallarhorn_source_last_success_timestamp_seconds
+              unless on (job, instance, role, source, item)
+              gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
+              unless on (job, instance, role, source, item) (
+                gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
+                and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
+              )
+            )
+          )
+          and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
+        identity: [job, instance, role, source]
+        healthy: |-
+          (
+            gjallarhorn_source_up == 1
+            or time() - gjallarhorn_source_last_success_timestamp_seconds <= ${seconds}
+          )
+          and on (job, instance, role) gjallarhorn_role_expected == 1
+          # After a restart of the exporter, every item has to be tried first.
+          unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
+        removed: ${source_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: no {{ $labels.role }} {{ $labels.source }} data
+            {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }}
+            {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}}
+            . Run gjallarhorn-exporter explain {{ $labels.role }}
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared
+          action: >-
+            See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.
+          description: >-
+            The exporter cannot read {{ $labels.source }}. Old metrics are dropped, and alerts that need them cannot fire.
+          runbook_url: /runbooks/SourceStale
+
+      - alert: SourceLost
+        for: 1m
+        expr: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1
+        identity: [job, instance, role, source]
+        healthy: gjallarhorn_source_state
+        removed: ${source_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: helper process for {{ $labels.role }} {{ $labels.source }} died. Check dmesg -T,
+            then restart the exporter
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, dead helper alert cleared
+          action: >-
+            Check for a kernel crash: `dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none:
+            `systemctl restart gjallarhorn-exporter`.
+          description: >-
+            The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after a kernel
+            crash it would hang.
+          runbook_url: /runbooks/SourceLost
+
+      - alert: RulesFailing
+        # Needs Prometheus to scrape itself. A rule that cannot be evaluated never fires.
+        for: 5m
+        expr: |-
+          sum by (job, instance, rule_group) (
+            increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])
+          ) > 0
+        identity: [job, instance, rule_group]
+        healthy: |-
+          prometheus_rule_evaluation_failures_total
+          and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 10m
+        removed: |-
+          on (job, instance) prometheus_rule_evaluation_failures_total
+          unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be
+            missing. Run journalctl -u prometheus
+          over: >-
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^.*;" "" $labels.rule_group }}, failing rules alert cleared
+          action: >-
+            Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`.
+          description: >-
+            Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
+          runbook_url: /runbooks/RulesFailing
+
+      - alert: Watchdog
+        # Always fires. The router uses it as a heartbeat and raises an alert when it stops. Alertmanager sends nothing when only an
+        # annotation changes, and nothing about a silenced alert, so `evidence` lists the alerts that have no data, and those that have
+        # ended.
+        expr: vector(1)
+        remembered: false
+        labels:
+          severity: info
+        annotations:
+          summary: "prometheus: alerts get from the rules to the router (heartbeat, always on)"
+          over: "prometheus: heartbeat lost, always-on alert cleared"
+          action: Nothing to do. If it stops, check Prometheus and Alertmanager.
+          description: >-
+            A test alert that always fires. If it no longer arrives, real alerts do not arrive either.
+          runbook_url: /runbooks/Watchdog
+          evidence: |-
+            {{ $now := query "floor(vector(time()))" | first | value | printf "%.0f" -}}
+            running {{ $now }} {{ query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f" }} Watchdog
+            {{- range query `floor(bottomk(100, gjallarhorn:alert:last_seen > 0 and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}))` }}
+            no_data {{ $now }} {{ printf "%.0f" .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
+            {{- end }}
+            {{- range query `floor(topk(100, last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[6h]) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0))` }}
+            {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
+            {{- end }}
+
+  - name: gjallarhorn-router
+    terms:
+      routers: up{job=~".*gjallarhorn-router.*"}
+      # Prometheus scrapes other targets, and this one no longer.
+      not_scraped: on () up
+      # The router answers, and does not have this target any more.
+      target_gone: |-
+        on (job, instance) gjallarhorn_router_journal_up
+        unless on (job, instance, target) gjallarhorn_router_target_up
+    rules:
+      - alert: RouterDown
+        # Five minutes: its host may reboot.
+        for: 5m
+        expr: ${routers} == 0
+        identity: [job, instance]
+        healthy: ${routers}
+        removed: ${not_scraped}
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: alert router is not responding, no alert is delivered. Start gjallarhorn-router
+          over: >-
+            {{ stripPort $labels.instance }}: router down alert cleared
+          action: >-
+            On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`, then
+            `journalctl -u gjallarhorn-router -n 50`.
+          description: >-
+            Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back. This mail was sent
+            by Alertmanager itself.
+          runbook_url: /runbooks/RouterDown
+
+      - alert: RouterDown
+        for: 5m
+        expr: absent(${routers})
+        identity: []
+        healthy: ${routers}
+        labels:
+          severity: warning
+        annotations:
+          summary: "prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check prometheus.yml"
+          over: "prometheus: missing router job alert cleared"
+          action: >-
+            Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-router`.
+          description: >-
+            Alerts may still be delivered, but Prometheus does not monitor the router that delivers them.
+          runbook_url: /runbooks/RouterDown
+
+      - alert: RouterOldestUndelivered
+        numbers: {seconds: 120}
+        for: 1m
+        expr: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > ${seconds}
+        identity: [job, instance, target]
+        healthy: gjallarhorn_router_oldest_undelivered_seconds
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: a message to {{ $labels.target }} has been waiting for {{ humanizeDuration $value }}.
+            Run gjallarhorn-router explain
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.target }}, late messages alert cleared
+          action: >-
+            See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`.
+          description: >-
+            The router cannot deliver to {{ $labels.target }} at the moment. It keeps retrying and marks the message as late.
+          runbook_url: /runbooks/RouterOldestUndelivered
+
+      - alert: RouterTargetDown
+        # The router has stopped trying: the webhook is gone or the password is wrong.
+        for: 1m
+        expr: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
+        identity: [job, instance, target]
+        healthy: gjallarhorn_router_target_up
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $labels.target }} rejects all messages. Check its webhook address or password
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.target }}, rejected messages alert cleared
+          action: >-
+            See the reason: `journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it:
+            `gjallarhorn-router send-test`.
+          description: >-
+            {{ $labels.target }} rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password
+            is wrong. No alert gets there until this is fixed.
+          runbook_url: /runbooks/RouterTargetDown
+
+      - alert: RouterJournalDown
+        for: 1m
+        expr: min by (job, instance) (gjallarhorn_router_journal_up) == 0
+        identity: [job, instance]
+        healthy: gjallarhorn_router_journal_up
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: alert router cannot write to disk, a restart would lose alerts.
+            Check df -h and dmesg
+          over: >-
+            {{ stripPort $labels.instance }}: router journal alert cleared
+          action: >-
+            Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `dmesg -T | tail -50`.
+          description: >-
+            Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the router until
+            the disk works.
+          runbook_url: /runbooks/RouterJournalDown
+
+      - alert: RouterDeadLetters
+        # Counted since the router started; fires for an hour after each, also if the router is restarted.
+        expr: |-
+          max by (job, instance) (
+            gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
+          )
+        while: |-
+          ${last}
+          and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
+        identity: [job, instance]
+        healthy: gjallarhorn_router_dead_letters_total
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $value }} {{ if eq $value 1.0 }}message{{ else }}messages{{ end }} could not be
+            delivered, the router gave up. Run gjallarhorn-router explain
+          over: >-
+            {{ stripPort $labels.instance }}: undelivered messages alert cleared
+          action: >-
+            Read the messages and the reason: `gjallarhorn-router explain`.
+          description: >-
+            The target rejected the message for good, or could not be reached for a whole day. Nobody was notified.
+          runbook_url: /runbooks/RouterDeadLetters

@@ -1,0 +1,272 @@
+# Hosts, from node_exporter 1.5 or newer. `instance` should be the name of the host.
+groups:
+  - name: gjallarhorn-house-hosts
+    terms:
+      # Some sensors report a limit of 0 or 65,261 °C.
+      limit: |-
+        on (job, instance, chip, sensor) group_left ()
+        min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130)
+      # ZFS gives back its cache (ARC) when programs need memory, but Linux does not count it as available.
+      percent_of_memory: |-
+        100 * (
+          max by (job, instance) (node_memory_MemAvailable_bytes)
+          + (
+            max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0))
+            or 0 * max by (job, instance) (node_memory_MemAvailable_bytes)
+          )
+        ) / max by (job, instance) (node_memory_MemTotal_bytes)
+    rules:
+      - alert: HostDiskFilling
+        # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
+        numbers: {gibibytes: 20, percent: 90}
+        for: 1h
+        expr: |-
+          min by (job, instance, device) (
+            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30
+            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - ${percent} / 100
+          ) < ${gibibytes}
+        while: |-
+          min by (job, instance, device) (
+            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30
+            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - ${percent} / 100)
+          ) < 1.1 * ${gibibytes}
+        identity: [job, instance, device]
+        healthy: node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs"} and node_filesystem_size_bytes
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }} is more than ${percent}% full,
+            {{ printf "%.1f" $value }} GiB left. See what is large with du
+          over: >-
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }}, disk space alert cleared
+          action: >-
+            Find where it is mounted: `findmnt {{ $labels.device }}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
+          description: >-
+            There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
+          runbook_url: /runbooks/HostDiskFilling
+
+      - alert: HostInodesLow
+        # Only file systems with a fixed number of inodes.
+        numbers: {percent: 5}
+        for: 30m
+        expr: |-
+          100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < ${percent}
+        identity: [job, instance, device]
+        healthy: node_filesystem_files_free{fstype=~"ext4|f2fs"} and node_filesystem_files
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }} has too many files
+            ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
+          over: >-
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }}, too many files alert cleared
+          action: >-
+            Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`.
+          description: >-
+            Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
+          runbook_url: /runbooks/HostInodesLow
+
+      - alert: HostRebootLoop
+        # Counts how often the uptime started again. The boot time itself changes whenever the clock is set.
+        numbers: {reboots: 3}
+        expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= ${reboots}
+        identity: [job, instance]
+        healthy: node_time_seconds and node_boot_time_seconds
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: rebooted {{ $value }} times within an hour. Check its power supply, then its log
+          over: >-
+            {{ stripPort $labels.instance }}: repeated reboots alert cleared
+          action: >-
+            Check the power supply and the cable first. Then read how the last run ended: `journalctl -b -1 -n 50`.
+          description: >-
+            A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
+          runbook_url: /runbooks/HostRebootLoop
+
+      - alert: HostMemoryLow
+        numbers: {percent: 5}
+        for: 15m
+        expr: ${percent_of_memory} < ${percent}
+        identity: [job, instance]
+        healthy: node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: only {{ printf "%.0f" $value }}% of memory left, the kernel kills programs next.
+            Run top -o %MEM
+          over: >-
+            {{ stripPort $labels.instance }}: low memory alert cleared
+          action: >-
+            See what uses it: `top -o %MEM`. Restart it, or give it a limit.
+          description: >-
+            When memory runs out, the kernel kills the largest program, whatever that is.
+          runbook_url: /runbooks/HostMemoryLow
+
+      - alert: HostOutOfMemory
+        # Also counts containers that reach their own limit. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first.
+        for: 2m
+        expr: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]))) > 0
+        identity: [job, instance]
+        healthy: |-
+          node_vmstat_oom_kill
+          and on (job, instance) node_vmstat_oom_kill offset 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: out of memory, the kernel killed {{ $value }}
+            {{ if eq $value 1.0 }}program{{ else }}programs{{ end }}. Run journalctl -k -g 'killed process'
+          over: >-
+            {{ stripPort $labels.instance }}: out of memory alert cleared
+          action: >-
+            See which program it was: `journalctl -k -g 'killed process'`. Then check whether it runs again.
+          description: >-
+            A program needed more memory than the host had, or more than the limit of its container.
+          runbook_url: /runbooks/HostOutOfMemory
+
+      - alert: EccUncorrected
+        # The counter is lost at a reboot. `> 0` without a window would fire until then.
+        clears_after: 1h
+        expr: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0
+        identity: [job, instance]
+        healthy: |-
+          node_edac_uncorrectable_errors_total
+          and on (job, instance) node_edac_uncorrectable_errors_total offset 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: memory returned wrong data, files may get damaged. Shut down and replace the module
+          over: >-
+            {{ stripPort $labels.instance }}: memory error alert cleared
+          action: >-
+            Stop what writes important data, and shut the host down. The log names the memory module: `journalctl -k -g EDAC`.
+          description: >-
+            ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
+          runbook_url: /runbooks/EccUncorrected
+
+      - alert: EccCorrected
+        # A single error now and then is normal.
+        numbers: {errors: 10}
+        clears_after: 1h
+        expr: |-
+          floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > ${errors}
+        identity: [job, instance]
+        healthy: |-
+          node_edac_correctable_errors_total
+          and on (job, instance) node_edac_correctable_errors_total offset 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $value }} memory errors corrected within a day, a module starts to fail. Reseat it
+          over: >-
+            {{ stripPort $labels.instance }}: corrected memory errors alert cleared
+          action: >-
+            See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return,
+            replace it.
+          description: >-
+            ECC memory corrected these errors, so no data is wrong yet.
+          runbook_url: /runbooks/EccCorrected
+
+      - alert: HostTooHot
+        # Against the limit of each sensor, not a fixed number: NVMe disks without a fan run at 70 °C.
+        numbers: {degrees_below: 5, clears_degrees_below: 8}
+        for: 10m
+        expr: |-
+          max by (job, instance, chip) (
+            node_hwmon_temp_celsius
+            >= ${limit} - ${degrees_below}
+          )
+        while: |-
+          max by (job, instance, chip) (
+            node_hwmon_temp_celsius
+            >= ${limit} - ${clears_degrees_below}
+          )
+        identity: [job, instance, chip]
+        healthy: node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} at
+            {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust
+          over: >-
+            {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} temperature alert cleared
+          action: >-
+            Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.
+          description: >-
+            At its limit the device slows down or switches itself off.
+          runbook_url: /runbooks/HostTooHot
+
+      - alert: HostClockNotSynced
+        # Some time services never set the kernel's flag, but keep the estimated error low.
+        for: 15m
+        expr: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16)
+        identity: [job, instance]
+        healthy: |-
+          node_timex_sync_status == 1
+          or node_timex_maxerror_seconds < 16
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: clock is not synchronised, logins and certificates fail when it is wrong. Run timedatectl
+          over: >-
+            {{ stripPort $labels.instance }}: clock alert cleared
+          action: >-
+            Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl set-ntp true`.
+          description: >-
+            No time server has set this clock for hours. A clock that is minutes off breaks TLS, logins with codes, and the cluster.
+          runbook_url: /runbooks/HostClockNotSynced
+
+      - alert: HostUnitFailed
+        # Needs the collector `systemd`, which is on in Debian's package. The excluded units fail on healthy hosts, for example without
+        # internet.
+        for: 10m
+        expr: |-
+          max by (job, instance, name) (
+            node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"}
+          ) == 1
+        identity: [job, instance, name]
+        healthy: on (job, instance) node_systemd_unit_state{state="failed"}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $labels.name }} failed and does not run. See systemctl status {{ $labels.name }}
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.name }}, failed unit alert cleared
+          action: >-
+            Read why: `journalctl -u {{ $labels.name }} -n 50`. Then start it: `sudo systemctl restart {{ $labels.name }}`.
+          description: >-
+            systemd has given up on this unit. It does not start again by itself.
+          runbook_url: /runbooks/HostUnitFailed
+
+      - alert: HostLinkSlow
+        # In Mbit/s, compared with the fastest speed of the last week. A speed of -1 is unknown.
+        for: 15m
+        expr: |-
+          max by (job, instance, device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000
+          < max by (job, instance, device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])) / 125000
+        identity: [job, instance, device]
+        healthy: node_network_speed_bytes{device=~"(en|eth).+"} > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $labels.device }} runs at {{ $value }}
+            {{- with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device) }} instead of {{ (first .).Value }}{{ end }} Mbit/s.
+            Replace the cable
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.device }}, slow network alert cleared
+          action: >-
+            Replace the cable, or try another port of the switch.
+          description: >-
+            One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and volumes on the network get ten times slower.
+          runbook_url: /runbooks/HostLinkSlow

@@ -1,0 +1,51 @@
+# MinIO, from its cluster metrics: /minio/v2/metrics/cluster, or /minio/metrics/v3/cluster/health.
+groups:
+  - name: gjallarhorn-house-stores
+    terms:
+      percent_free: |-
+        100 * max by (job) (
+          minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
+          or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
+        )
+    rules:
+      - alert: MinioFull
+        # The value is in percent.
+        numbers: {percent: 5, clears_at: 6}
+        for: 30m
+        expr: ${percent_free} < ${percent}
+        while: ${percent_free} < ${clears_at}
+        identity: [job]
+        healthy: ${percent_free}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.job }}: MinIO is almost full ({{ printf "%.0f" $value }}% left), backups fail next. Delete old ones
+          over: >-
+            {{ $labels.job }}: full MinIO alert cleared
+          action: >-
+            See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups with the tool that made them.
+          description: >-
+            Whatever is stored there cannot be written when it is full.
+          runbook_url: /runbooks/MinioFull
+
+      - alert: MinioDriveOffline
+        # Version 3 of the metrics leaves out what is 0.
+        for: 5m
+        expr: max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count) > 0
+        identity: [job]
+        healthy: |-
+          minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count or minio_cluster_health_drives_online_count
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.job }}: MinIO has lost {{ $value }} {{ if eq $value 1.0 }}drive{{ else }}drives{{ end }}, backups may become
+            unreadable. Run mc admin info
+          over: >-
+            {{ $labels.job }}: MinIO drive alert cleared
+          action: >-
+            See which drive it is: `mc admin info ALIAS`. Then check whether its disk is mounted.
+          description: >-
+            MinIO spreads data over its drives and survives the loss of some.
+          runbook_url: /runbooks/MinioDriveOffline

@@ -1,0 +1,249 @@
+# More about backups: what makes the next one fail, and whether the stored ones can be restored. Opt-in: rules/README.md says how
+# to enable them. The comment above each rule says who needs it.
+groups:
+  - name: gjallarhorn-backup-optional
+    terms:
+      # The exporter answers, and its configuration does not have this target any more.
+      target_gone: |-
+        on (job, instance) gjallarhorn_build_info
+        unless on (job, instance, target) backup_target_info
+      # The target can be read and has this backup, so what is not reported about it is not the case.
+      listed: |-
+        backup_last_success_timestamp_seconds
+        unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
+      # An exporter that restarts has not lost its copies.
+      copies: max by (instance, asset, place) (last_over_time(backup_asset_fresh_copies[1h]))
+    rules:
+      # For backups that take hours: a run that hangs is noticed before the next one is overdue.
+      - alert: BackupTakesTooLong
+        # Seconds since the backup started. The exporter knows its usual duration and `max-runtime`.
+        for: 5m
+        expr: |-
+          time() - backup_running_since_timestamp_seconds
+          and backup_run_deadline_timestamp_seconds < time()
+        identity: [job, instance, target, item]
+        healthy: |-
+          ${listed}
+          unless on (job, instance, target, item) (backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds)
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
+            {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
+            {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+            {{ $labels.target }}: backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} running for {{ template "span" $value }}
+            {{- range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) }}, usually {{ template "span" .Value }}{{ end }}. Is
+            it stuck?
+          over: >-
+            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}long backup run alert cleared
+          action: >-
+            Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.
+          description: >-
+            The next backup cannot start, or runs beside this one.
+          runbook_url: /runbooks/BackupTakesTooLong
+
+      # For hosts whose clock may be wrong: says at once why a backup does not count. BackupOverdue would fire later.
+      - alert: BackupInFuture
+        # Seconds ahead.
+        for: 5m
+        expr: backup_in_future_timestamp_seconds - time() > 0
+        identity: [job, instance, target, item]
+        healthy: |-
+          backup_in_future_timestamp_seconds
+          or ${listed}
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
+            {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
+            {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+            {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} is dated {{ template "span" $value }} ahead. Check
+            the clocks
+          over: >-
+            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}backup in the future alert cleared
+          action: >-
+            Compare `date` on the host that makes the backup and on {{ stripPort $labels.instance }}. Correct the clock, then delete the
+            backup with the wrong time.
+          description: >-
+            It does not count before its time has come, so the backup may be reported as overdue.
+          runbook_url: /runbooks/BackupInFuture
+
+      # For restic and for `zfs receive -s`: what an interrupted run leaves behind stops later ones.
+      - alert: BackupStaleLock
+        for: 1h
+        expr: backup_stale_locks > 0
+        identity: [job, instance, target]
+        healthy: backup_stale_locks
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
+            {{ $value }} interrupted zfs receive, the next replication may fail. Resume or abort it
+            {{- else -}}
+            {{ $value }} stale {{ if eq $value 1.0 }}lock stops{{ else }}locks stop{{ end }} the next backup or its clean-up. Run restic unlock{{ end }}
+          over: >-
+            {{ $labels.target }}: stale lock alert cleared
+          action: >-
+            {{ if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
+            Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy.
+            {{- else -}}
+            `restic unlock` removes the locks of programs that do not run any more, and no others.{{ end }}
+          description: >-
+            A run was interrupted and did not clean up.
+          runbook_url: /runbooks/BackupStaleLock
+
+      # For those who do not monitor the disk that backups are stored on.
+      - alert: BackupSpaceLow
+        # More than half of the free space was used in a week, so the rest is enough for less than another one. Weekly backups and
+        # clean-ups do not matter: both values are from the same hour of the week.
+        for: 6h
+        expr: |-
+          backup_free_bytes
+          < on (job, instance, target) group_left ()
+          0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
+        identity: [job, instance, target]
+        healthy: |-
+          backup_free_bytes
+          and on (job, instance, target) last_over_time(backup_free_bytes[1h] offset 7d)
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: {{ humanize1024 $value }}B left for backups, full within a week at this rate. Make room
+          over: >-
+            {{ $labels.target }}: low backup space alert cleared
+          action: >-
+            See what uses the space, then delete old backups with the tool that made them, or add a disk.
+          description: >-
+            The backups stop when the disk is full.
+          runbook_url: /runbooks/BackupSpaceLow
+
+      # For those who verify their backups with `gjallarhorn-exporter run --event verify`.
+      - alert: BackupVerifyFailed
+        # The series ends with the next good verification.
+        expr: backup_verify_failed_timestamp_seconds > 0
+        identity: [job, instance, target, item]
+        healthy: backup_verified_timestamp_seconds
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job
+          over: >-
+            {{ $labels.target }}: failed verification alert cleared
+          action: >-
+            Read the log of the verification. Make a new backup on another disk before you repair anything.
+          description: >-
+            The stored data is damaged, or the verification itself did not work.
+          runbook_url: /runbooks/BackupVerifyFailed
+
+      # For the same: a verification that nobody runs any more. To verify less often, change the number of days.
+      - alert: BackupVerifyOverdue
+        # Days since the last good one.
+        numbers: {days: 35}
+        expr: floor((time() - backup_verified_timestamp_seconds) / 86400) >= ${days}
+        identity: [job, instance, target, item]
+        healthy: backup_verified_timestamp_seconds
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: backups were last verified {{ $value }} days ago. Verify them again
+          over: >-
+            {{ $labels.target }}: overdue verification alert cleared
+          action: >-
+            Start the verification by hand: `gjallarhorn-exporter run --target {{ $labels.target }} --event verify -- COMMAND`. Then see
+            why its timer did not.
+          description: >-
+            Damaged backups look good until somebody reads them.
+          runbook_url: /runbooks/BackupVerifyOverdue
+
+      # For restic: files in the folder `snapshots` that are damaged, or encrypted with another key.
+      - alert: BackupDamaged
+        for: 30m
+        expr: backup_unreadable_snapshots > 0
+        identity: [job, instance, target]
+        healthy: backup_unreadable_snapshots
+        removed: ${target_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: {{ $value }} snapshot{{ if gt $value 1.0 }}s{{ end }} cannot be read, the disk may be failing. Run restic check
+          over: >-
+            {{ $labels.target }}: damaged snapshots alert cleared
+          action: >-
+            `journalctl -u gjallarhorn-exporter | grep snapshot` on {{ stripPort $labels.instance }} names them. Then `restic check`.
+          description: >-
+            These snapshots cannot be restored. Where some files are damaged, others may be.
+          runbook_url: /runbooks/BackupDamaged
+
+      # For those who install the exporter on every node of a cluster: one of them should watch its backups. If you have several
+      # clusters, leave this rule out: it cannot tell them apart.
+      - alert: BackupWatchedTwice
+        for: 1h
+        expr: |-
+          count by (kind, location) (
+            group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})
+          ) > 1
+        identity: [kind, location]
+        healthy: |-
+          on (kind, location) backup_target_info
+          unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ $labels.kind }}: {{ $value }} exporters report the same backups, so each alert is sent {{ $value }} times. Keep one
+          over: >-
+            {{ $labels.kind }}: watched twice alert cleared
+          action: >-
+            Ask Prometheus for `backup_target_info{kind="{{ $labels.kind }}"}` to see which they are. Remove the target from
+            `/etc/gjallarhorn/exporter.yaml` on all but one.
+          description: >-
+            Each of these exporters watches the backups of the whole cluster.
+          runbook_url: /runbooks/BackupWatchedTwice
+
+      # For those who name an `asset` at the targets of the backup role: fewer fresh copies than `copies` and `offsite-copies` say. The
+      # copies of one asset may be watched by several exporters. With the label `place` it is about copies in another house.
+      - alert: BackupCopiesMissing
+        for: 1h
+        expr: |-
+          (
+            sum by (asset, place) (${copies} and on (asset, place) backup_asset_fresh_copies{place="offsite"})
+            < on (asset) group_left () max by (asset) (backup_asset_needed_offsite_copies)
+          )
+          or on (asset)
+          (
+            sum by (asset) (${copies} and on (asset) backup_asset_fresh_copies)
+            < on (asset) max by (asset) (backup_asset_needed_copies)
+          )
+        identity: [asset, place]
+        healthy: |-
+          on (asset) backup_asset_fresh_copies
+          and on (asset) backup_asset_needed_copies
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.asset }}: {{ if eq $value 0.0 }}no fresh copy{{ else }}only {{ $value }} fresh {{ if eq $value 1.0 }}copy{{ else }}copies{{ end }}{{ end }}
+            {{- if $labels.place }} in another house
+            {{- range query (printf `max(last_over_time(backup_asset_needed_offsite_copies{asset=%q}[1h]))` $labels.asset) }} ({{ .Value }} needed){{ end }}
+            {{- else }}
+            {{- range query (printf `max(last_over_time(backup_asset_needed_copies{asset=%q}[1h]))` $labels.asset) }} ({{ .Value }} needed){{ end }}{{ end }}
+          over: >-
+            {{ $labels.asset }}: missing copies alert cleared
+          action: >-
+            See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.
+          description: >-
+            A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
+          runbook_url: /runbooks/BackupCopiesMissing

@@ -1,0 +1,272 @@
+# More about Raspberry Pis, and earlier. Opt-in: rules/README.md says how to enable them. The comment above each rule
+# says who needs it.
+groups:
+  - name: gjallarhorn-pi-optional
+    terms:
+      temperature: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+    rules:
+      # For boards that boot unattended: a voltage drop in the first seconds is over before the exporter runs.
+      - alert: PiUnderVoltageSinceBoot
+        for: 5m
+        expr: |-
+          rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1
+          unless rpi_throttle_events_total{condition="under_voltage"} > 0
+        identity: [job, instance]
+        healthy: rpi_throttle_occurred_since_boot{condition="under_voltage"}
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: voltage dropped at least once since boot, before the exporter started. Check the
+            cable
+          over: >-
+            {{ stripPort $labels.instance }}: voltage drop at boot alert cleared
+          action: >-
+            Check the cable first, then the power supply, then USB disks.
+          description: >-
+            The firmware records that the voltage was too low at least once since boot. The exporter itself has seen no drop.
+          runbook_url: /runbooks/PiUnderVoltageSinceBoot
+
+      # For boards whose speed matters: the only proof that the CPU does not run at the clock that Linux shows.
+      - alert: PiClockBelowRequested
+        numbers: {percent: 80}
+        for: 5m
+        expr: |-
+          floor(
+            100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"})
+            / on (job, instance)
+            max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})
+          ) < ${percent}
+        identity: [job, instance]
+        healthy: |-
+          rpi_clock_measured_hertz{clock="arm"}
+          and on (job, instance) rpi_clock_requested_hertz{clock="arm"}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: CPU runs at {{ $value }} % of the clock speed that Linux asked for.
+            Check heat and power
+          over: >-
+            {{ stripPort $labels.instance }}: CPU clock alert cleared
+          action: >-
+            Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
+          description: >-
+            Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one.
+          runbook_url: /runbooks/PiClockBelowRequested
+
+      # For those who would rather clean a fan than wait for PiThrottled: fires five degrees before the firmware throttles.
+      - alert: PiHot
+        numbers: {celsius: 75, clears_at: 72}
+        for: 10m
+        expr: ${temperature} > ${celsius}
+        while: ${temperature} > ${clears_at}
+        identity: [job, instance]
+        healthy: ${temperature}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }} °C for ${for}, throttles from 80 °C. Check fan and dust
+          over: >-
+            {{ stripPort $labels.instance }}: warm CPU alert cleared
+          action: >-
+            Clean the fan and vents, and check that the fan spins.
+          description: >-
+            The fan of a Pi 5 runs at full speed from 75 °C, so it cannot cool any better than now.
+          runbook_url: /runbooks/PiHot
+
+      # For owners of a 3B+ or 3A+ whose speed matters. These models slow down by design.
+      - alert: PiSoftTempLimit
+        for: 15m
+        expr: rpi_throttle_active{condition="soft_temperature_limit"} == 1
+        identity: [job, instance]
+        healthy: rpi_throttle_active{condition="soft_temperature_limit"}
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the
+            board
+          over: >-
+            {{ stripPort $labels.instance }}: soft temperature limit alert cleared
+          action: >-
+            Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot.
+          description: >-
+            The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink.
+          runbook_url: /runbooks/PiSoftTempLimit
+
+      # For boards that need their fan. Opt-in because the speed sensor of a Pi 5 can be wrong; the exporter reports a stalled fan
+      # only after a minute without a turn while the CPU gets warmer.
+      - alert: PiFanStalled
+        for: 5m
+        expr: rpi_fan_stalled == 1
+        identity: [job, instance, fan]
+        healthy: rpi_fan_stalled
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: fan {{ $labels.fan }} is not spinning and the CPU gets warmer. Check its plug
+          over: >-
+            {{ stripPort $labels.instance }}: fan {{ $labels.fan }}, not spinning alert cleared
+          action: >-
+            Look at the fan. If it does not spin, check its plug and whether something blocks it.
+          description: >-
+            The fan is switched on but has not turned for a minute, and the CPU is getting warmer.
+          runbook_url: /runbooks/PiFanStalled
+
+      # For a Pi 5 with the active cooler: the bootloader ignores a fan that does not spin at boot, and nothing else reports it.
+      - alert: PiFanGone
+        for: 15m
+        expr: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+        identity: [job, instance]
+        healthy: rpi_fan_expected == 1
+        removed: rpi_fan_expected == 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot
+          over: >-
+            {{ stripPort $labels.instance }}: missing fan alert cleared
+          action: >-
+            Push the plug in until it clicks, then reboot: the fan is only detected at boot.
+          description: >-
+            This board had a fan within the last day and has now booted without it.
+          runbook_url: /runbooks/PiFanGone
+
+      # For a Pi 5 with disks: an early warning before PiUnderVoltage.
+      - alert: PiSupplyLow
+        numbers: {volts: 4.8, clears_at: 4.85}
+        for: 10m
+        expr: max_over_time(rpi_supply_volts[5m]) < ${volts}
+        while: rpi_supply_volts < ${clears_at}
+        identity: [job, instance]
+        healthy: rpi_supply_volts
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: power supply at {{ printf "%.2f" $value }} V, the CPU slows down at 4.63 V. Check the cable
+          over: >-
+            {{ stripPort $labels.instance }}: low supply voltage alert cleared
+          action: >-
+            Use a shorter cable, or give the USB disks their own power supply.
+          description: >-
+            The board has had less than ${volts} V for ${for}, 5 V is normal. Some boards already slow down at 4.75 V.
+          runbook_url: /runbooks/PiSupplyLow
+
+      # For a Pi 5 with an NVMe or USB disk: with a supply of less than 5 A it limits all USB ports together to 600 mA.
+      - alert: PiPsuWeak
+        for: 1h
+        expr: rpi_psu_max_current_amperes < 5
+        identity: [job, instance]
+        healthy: rpi_psu_max_current_amperes
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: power supply gives {{ $value }} A instead of 5 A, USB is limited to 600 mA. Use the 27 W supply
+          over: >-
+            {{ stripPort $labels.instance }}: weak charger alert cleared
+          action: >-
+            Use a USB-PD power supply with 5 V and 5 A. If a HAT powers the board: set `usb_max_current_enable=1` in
+            `/boot/firmware/config.txt`.
+          description: >-
+            This is what the power supply and the board agreed on at boot. A board that is powered through its pins always shows 3 A.
+          runbook_url: /runbooks/PiPsuWeak
+
+      # For those who want to know in the morning why a node was down at night.
+      - alert: PiResetByPower
+        numbers: {seconds: 3600}
+        expr: |-
+          max by (job, instance, cause) (rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"}) == 1
+          and on (job, instance)
+          time() - node_conformity_boot_timestamp_seconds < ${seconds}
+        identity: [job, instance, cause]
+        healthy: rpi_reset_cause and on (job, instance) node_conformity_boot_timestamp_seconds
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: reset by {{ reReplaceAll "_" "-" $labels.cause }}.
+            {{ if eq $labels.cause "over_temperature" }}Check fan and dust{{ else }}Check cable and power supply{{ end }}
+          over: >-
+            {{ stripPort $labels.instance }}: reset alert cleared
+          action: >-
+            {{ if eq $labels.cause "over_temperature" }}Check fan, dust and airflow.{{ else }}Check the cable first, then the power
+            supply, then USB disks.{{ end }}
+          description: >-
+            The board's power chip records why it last reset the board.
+          runbook_url: /runbooks/PiResetByPower
+
+      # For boards that need the right time before they have a network.
+      - alert: PiRtcCellLow
+        numbers: {volts: 2.4}
+        for: 1h
+        expr: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < ${volts}
+        identity: [job, instance]
+        healthy: rpi_rtc_battery_volts > 0.5
+        removed: rpi_rtc_battery_volts <= 0.5
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: clock battery at {{ printf "%.1f" $value }} V, the time is lost without power. Replace it
+          over: >-
+            {{ stripPort $labels.instance }}: clock battery alert cleared
+          action: >-
+            Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
+          description: >-
+            The battery that keeps the clock running while the board is off is almost empty.
+          runbook_url: /runbooks/PiRtcCellLow
+
+      # For those who change kernels and udev rules: names the sensor that an update took away, earlier than SourceStale.
+      - alert: PiSensorLost
+        for: 10m
+        expr: |-
+          max by (job, instance, role, source) (gjallarhorn_source_up{role="pi"}) == 0
+          and
+          max by (job, instance, role, source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1
+        identity: [job, instance, role, source]
+        healthy: gjallarhorn_source_up{role="pi"} == 1
+        removed: gjallarhorn_source_up{role="pi"} == 0
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $labels.source }} cannot be read any more.
+            Run gjallarhorn-exporter explain pi
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.source }}, lost sensor alert cleared
+          action: >-
+            See the reason and the fix: `gjallarhorn-exporter explain pi`.
+          description: >-
+            Without this sensor its alerts cannot fire. After a kernel update the usual cause is the permissions of a device.
+          runbook_url: /runbooks/PiSensorLost
+
+      # For those who need every voltage drop counted: while the sampler is stuck, none is.
+      - alert: PiSamplerStale
+        # The age at the time of the scrape, which may be minutes ago.
+        numbers: {seconds: 30}
+        for: 1m
+        expr: |-
+          max by (job, instance, role, source) (
+            timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
+            - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
+          ) > ${seconds}
+        identity: [job, instance, role, source]
+        healthy: gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: no sample for {{ humanizeDuration $value }}, voltage drops are not counted. Check dmesg -T
+          over: >-
+            {{ stripPort $labels.instance }}: stuck sampler alert cleared
+          action: >-
+            Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.
+          description: >-
+            The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of date.
+          runbook_url: /runbooks/PiSamplerStale

@@ -1,0 +1,379 @@
+# More about the cluster: for more than three nodes, and for problems that are not urgent yet. Opt-in: rules/README.md says how
+# to enable them. The comment above each rule says who needs it.
+groups:
+  - name: gjallarhorn-quorum-optional
+    terms:
+      # The cluster has a member list, and this node is not in it.
+      member_gone: |-
+        on (cluster) quorum_member_info
+        unless on (cluster, node) quorum_member_info
+    rules:
+      # For four nodes or more: a standby that is not promoted usually has a different certificate.
+      - alert: VoterNotPromoted
+        for: 3m
+        expr: |-
+          max by (cluster) (quorum_members_online{role="standby"}) > 0
+          and on (cluster)
+          max by (cluster) (quorum_voters_online) < 3
+        while: |-
+          ${last}
+          and on (cluster) max by (cluster) (quorum_voters_online) < 3
+        identity: [cluster]
+        healthy: quorum_voters_online and on (cluster) quorum_members_online
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: fewer than 3 voters, {{ $value }} {{ if eq $value 1.0 }}standby is{{ else }}standbys are{{ end }} not
+            promoted. Check the leader's log
+          over: >-
+            {{ $labels.cluster }}: standby not promoted alert cleared
+          action: >-
+            Read the log on the leader: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the
+            certificate.
+          description: >-
+            The leader should replace a failed voter with a standby within half a minute, and has not done so.
+          runbook_url: /runbooks/VoterNotPromoted
+
+      # For slow disks and busy Pis: each election stops all writes for five to ten seconds.
+      - alert: LeaderFlapping
+        numbers: {elections: 4}
+        expr: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= ${elections}
+        identity: [cluster]
+        healthy: |-
+          quorum_leader_changes_total
+          and on (cluster) quorum_leader_changes_total offset 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: {{ $value }} leader elections in 15 min, each stops all writes for seconds. Check disks and load
+          over: >-
+            {{ $labels.cluster }}: frequent elections alert cleared
+          action: >-
+            Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD cards.
+          description: >-
+            The cluster keeps losing its leader because it answers too late, most often because of its disk.
+          runbook_url: /runbooks/LeaderFlapping
+
+      # For clusters that span several networks: two halves that each believe they are the cluster. Never seen to last.
+      - alert: SplitView
+        for: 30s
+        expr: |-
+          count by (cluster) (count by (cluster, member) (quorum_leader_info)) > 1
+          or on (cluster)
+          max by (cluster) (quorum_leaders_claimed) > 1
+        identity: [cluster]
+        healthy: quorum_leaders_claimed or quorum_leader_info
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: {{ $value }} nodes are seen as leader, the cluster may be split. Check the network
+          over: >-
+            {{ $labels.cluster }}: several leaders alert cleared
+          action: >-
+            Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node.
+          description: >-
+            Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do, the changes of
+            one get lost.
+          runbook_url: /runbooks/SplitView
+
+      # For those who change firewalls and switches: a connection that is blocked in one direction while the cluster still works.
+      - alert: PartialPartition
+        for: 2m
+        expr: |-
+          quorum_peer_up == 0
+          and on (cluster, peer)
+          max by (cluster, peer) (quorum_peer_up) == 1
+        while: quorum_peer_up == 0
+        identity: [job, instance, cluster, peer]
+        healthy: quorum_peer_up
+        removed: on (job, instance) quorum_peer_up
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: {{ stripPort $labels.instance }} cannot reach {{ $labels.node }}, other nodes can. Check firewall
+            and route
+          over: >-
+            {{ $labels.cluster }}: {{ stripPort $labels.instance }} to {{ $labels.node }}, connection alert cleared
+          action: >-
+            On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} 19001` and `ip route get {{ $labels.node }}`.
+          description: >-
+            The connection between two members is blocked. The cluster may stop when the leader changes.
+          runbook_url: /runbooks/PartialPartition
+
+      # For those who add and remove nodes: a member with an old member list makes decisions from it.
+      - alert: RoleTableDiffers
+        for: 10m
+        expr: max by (cluster, node) (quorum_peer_table_differs) == 1
+        identity: [cluster, node]
+        healthy: quorum_peer_table_differs
+        removed: ${member_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: {{ $labels.node }} has a different member list than the leader, it may be behind. Check its log
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.node }}, member list alert cleared
+          action: >-
+            On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
+          description: >-
+            A voter or standby should have the leader's member list within seconds.
+          runbook_url: /runbooks/RoleTableDiffers
+
+      # For those who remove nodes: one that was removed but still runs is a cluster of its own.
+      - alert: RemovedNodeRunning
+        for: 10m
+        expr: |-
+          max by (cluster, node) (quorum_peer_member) == 0
+          and on (cluster, node)
+          max by (cluster, node) (quorum_peer_up) == 1
+        identity: [cluster, node]
+        healthy: |-
+          on (cluster) quorum_peer_member
+          and on (cluster) quorum_peer_up
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Run leave
+            there
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared
+          action: >-
+            On {{ $labels.node }}: `microk8s leave`.
+          description: >-
+            The node is running, but the leader does not list it as a member.
+          runbook_url: /runbooks/RemovedNodeRunning
+
+      # For those who reinstall nodes: a member that no longer exists makes every count wrong.
+      - alert: GhostMember
+        for: 1h
+        expr: |-
+          max by (cluster, node) (quorum_peer_up) == 0
+          and on (cluster, node)
+          max by (cluster, node) (quorum_member_info{role="spare"}) == 1
+        while: |-
+          max by (cluster, node) (quorum_peer_up) == 0
+          and on (cluster, node) quorum_member_info
+        identity: [cluster, node]
+        healthy: quorum_peer_up and on (cluster, node) quorum_member_info
+        removed: ${member_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: member {{ $labels.node }} has not responded for ${for}. Remove it if it no longer exists
+          over: >-
+            {{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared
+          action: >-
+            If the node is gone for good, run on another one: `microk8s remove-node {{ $labels.node }} --force`.
+          description: >-
+            The member list has a spare that never responds: a node that was reinstalled, or switched off without leaving.
+          runbook_url: /runbooks/GhostMember
+
+      # For those who set failure domains: one of them holds too many voters.
+      - alert: DomainNotTolerated
+        for: 15m
+        expr: |-
+          max by (cluster) (quorum_domain_loss_tolerable) == 0
+          and on (cluster)
+          max by (cluster) (quorum_failure_domains) > 1
+        identity: [cluster]
+        healthy: quorum_domain_loss_tolerable and on (cluster) quorum_failure_domains
+        removed: max by (cluster) (quorum_failure_domains) == 1
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: losing one failure domain stops the cluster, it has too many voters. Spread them
+          over: >-
+            {{ $labels.cluster }}: failure domain alert cleared
+          action: >-
+            See which node is in which domain: `gjallarhorn-exporter explain quorum`. Three domains with one voter each survive the loss
+            of one.
+          description: >-
+            Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails.
+          runbook_url: /runbooks/DomainNotTolerated
+
+      # For everybody whose cluster outlives its certificates: `microk8s refresh-certs` does not renew cluster.crt.
+      - alert: CertExpiring
+        numbers: {days: 30}
+        for: 1h
+        expr: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < ${days}
+        identity: [cluster, file]
+        healthy: |-
+          quorum_certificate_not_after_timestamp_seconds
+          # A node that is switched off still has its certificate.
+          unless on (cluster, file) (
+            last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + ${days} * 86400
+            unless on (instance, file) quorum_certificate_not_after_timestamp_seconds
+          )
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: {{ $labels.file }} {{ if lt $value 0.0 }}has expired, nodes reject each other
+            {{- else }}expires in {{ $value }} days, then nodes reject each other{{ end }}. See the runbook
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.file }}, certificate expiry alert cleared
+          action: >-
+            {{ if eq $labels.file "cluster.crt" }}Renew it by hand, as the runbook says: `microk8s refresh-certs` does not do it.
+            {{- else }}Renew it on every node: `microk8s refresh-certs -e {{ $labels.file }}`.{{ end }}
+          description: >-
+            All nodes have the same certificate, so they all stop talking to each other in the same minute.
+          runbook_url: /runbooks/CertExpiring
+
+      # For those who replace certificates by hand: one node still has the old one.
+      - alert: CertMismatch
+        for: 10m
+        expr: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info)) > 1
+        identity: [cluster]
+        healthy: |-
+          quorum_certificate_info
+          unless on (cluster) (last_over_time(quorum_certificate_info[1d]) unless on (instance) quorum_certificate_info)
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: nodes have {{ $value }} different cluster certificates and reject each other. Copy one to all
+          over: >-
+            {{ $labels.cluster }}: different certificates alert cleared
+          action: >-
+            Compare them: `sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt` on each node.
+          description: >-
+            All nodes of a cluster need the same certificate and key.
+          runbook_url: /runbooks/CertMismatch
+
+      # For SD cards and small disks: VoterLagging fires only when the disk is already full.
+      - alert: StoreDiskLow
+        numbers: {mebibytes: 256, percent: 5}
+        for: 5m
+        expr: |-
+          quorum_store_free_bytes < ${mebibytes} * 2^20
+          or
+          quorum_store_free_bytes < ${percent} / 100 * quorum_store_size_bytes
+        identity: [job, instance]
+        healthy: quorum_store_free_bytes and quorum_store_size_bytes
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ humanize1024 $value }}B left on the datastore's disk, this voter fails when it is full. Free up
+            space
+          over: >-
+            {{ stripPort $labels.instance }}: datastore disk space alert cleared
+          action: >-
+            See what takes up the space: `du -xh / | sort -h | tail -20`. Delete unused images: `microk8s ctr images prune --all`.
+          description: >-
+            dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
+          runbook_url: /runbooks/StoreDiskLow
+
+      # For SD cards: dqlite repairs a corrupt file silently, and the card that caused it is still in use.
+      - alert: StoreCorrupt
+        for: 5m
+        expr: quorum_store_corrupt_files > 0
+        identity: [job, instance]
+        healthy: quorum_store_corrupt_files
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: dqlite found {{ $value }} corrupt {{ if eq $value 1.0 }}file{{ else }}files{{ end }} and
+            repaired the datastore. Check the disk
+          over: >-
+            {{ stripPort $labels.instance }}: corrupt datastore files alert cleared
+          action: >-
+            Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.
+          description: >-
+            dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
+          runbook_url: /runbooks/StoreCorrupt
+
+      # For the same: a node with a gap in its log does not start again.
+      - alert: StoreGap
+        for: 5m
+        expr: quorum_store_gaps > 0
+        identity: [job, instance]
+        healthy: quorum_store_gaps
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: datastore log has a gap, dqlite may not start again. Do not restart this node
+          over: >-
+            {{ stripPort $labels.instance }}: datastore log gap alert cleared
+          action: >-
+            Do not restart this node now. When the other voters are up, let it leave the cluster and join again (runbook).
+          description: >-
+            Log entries are missing on the disk of this node.
+          runbook_url: /runbooks/StoreGap
+
+      # For addresses assigned by DHCP: a node whose address has changed cannot start again.
+      - alert: IdentityBroken
+        for: 10m
+        expr: quorum_identity_ok == 0
+        identity: [job, instance, check]
+        healthy: quorum_identity_ok
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}:
+            {{ if eq $labels.check "address_local" }}its cluster address is not on this host, it may not start again. Restore the address
+            {{- else if eq $labels.check "address_resolvable" }}its cluster name has no IP address, other nodes cannot reach it. Check DNS
+            {{- else if eq $labels.check "in_table" }}not in the leader's member list. Run gjallarhorn-exporter explain quorum
+            {{- else }}member list is out of date. Run gjallarhorn-exporter explain quorum{{ end }}
+          over: >-
+            {{ stripPort $labels.instance }}: node identity alert cleared
+          action: >-
+            Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its old address
+            back.
+          description: >-
+            The cluster files on this node do not match its address or its membership.
+          runbook_url: /runbooks/IdentityBroken
+
+      # For hosts with many databases: dqlite does not start when the kernel has no asynchronous I/O requests left.
+      - alert: AioExhausted
+        numbers: {percent: 90}
+        for: 5m
+        expr: floor(100 * host_aio_requests / host_aio_requests_max) >= ${percent}
+        identity: [job, instance]
+        healthy: host_aio_requests and host_aio_requests_max
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $value }} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr
+          over: >-
+            {{ stripPort $labels.instance }}: async I/O limit alert cleared
+          action: >-
+            Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.
+          description: >-
+            Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
+          runbook_url: /runbooks/AioExhausted
+
+      # For slow nodes: when dqlite uses a full core it answers late, and the cluster elects a leader again and again.
+      - alert: DqliteCpuHigh
+        numbers: {percent: 90}
+        for: 15m
+        expr: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= ${percent}
+        identity: [job, instance]
+        healthy: |-
+          microk8s_service_cpu_seconds_total{service="k8s-dqlite"}
+          and on (job, instance) microk8s_service_cpu_seconds_total{service="k8s-dqlite"} offset 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: dqlite uses {{ $value }} % of a CPU core, the Kubernetes API is slow. Check disk and swap
+          over: >-
+            {{ stripPort $labels.instance }}: dqlite CPU alert cleared
+          action: >-
+            On {{ stripPort $labels.instance }}: `iostat -x 5 3` and `free -m`. Then check the cluster:
+            `gjallarhorn-exporter explain quorum`.
+          description: >-
+            The datastore is permanently busy. Its voters answer late, which leads to leader elections.
+          runbook_url: /runbooks/DqliteCpuHigh

@@ -1,0 +1,113 @@
+# Backups over days and weeks, evaluated once an hour. `promtool test rules rules/tests/*.yaml`
+rule_files: [../essential/backup.yaml]
+evaluation_interval: 1h
+
+tests:
+  - name: an hourly snapshot and a monthly one are told in their own units
+    interval: 1h
+    input_series:
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x1000}
+      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 8400x1000}
+      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x1000}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 3600x1000}
+      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 3459600x1000}
+      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 2592000x1000}
+    alert_rule_test:
+      - alertname: BackupOverdue
+        eval_time: 4h
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: hourly}
+            exp_annotations:
+              evidence: "fault 14400 14400 BackupOverdue/critical/gjallarhorn-exporter/odin/tank/hourly\ninterval 3600"
+              summary: "tank: no good backup of hourly for 3 h, due every 60 min"
+              over: "tank: hourly, overdue backup alert cleared"
+              action: >-
+                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
+              description: "If the data is lost now, everything since the last good backup is lost with it."
+              runbook_url: /runbooks/BackupOverdue
+      - alertname: BackupOverdue
+        eval_time: 963h
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: hourly}
+            exp_annotations:
+              evidence: "fault 3466800 3466800 BackupOverdue/critical/gjallarhorn-exporter/odin/tank/hourly\ninterval 3600"
+              summary: "tank: no good backup of hourly for 40 days, due every 60 min"
+              over: "tank: hourly, overdue backup alert cleared"
+              action: >-
+                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
+              description: "If the data is lost now, everything since the last good backup is lost with it."
+              runbook_url: /runbooks/BackupOverdue
+          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: monthly}
+            exp_annotations:
+              evidence: "fault 3466800 3466800 BackupOverdue/critical/gjallarhorn-exporter/odin/tank/monthly\ninterval 3600"
+              summary: "tank: no good backup of monthly for 40 days, due every 30 days"
+              over: "tank: monthly, overdue backup alert cleared"
+              action: >-
+                See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
+              description: "If the data is lost now, everything since the last good backup is lost with it."
+              runbook_url: /runbooks/BackupOverdue
+
+  - name: a backup that never ran is told once its first deadline has passed
+    interval: 1h
+    input_series:
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 0x200}
+      - {series: 'backup_first_seen_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 0x200}
+      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 0x200}
+      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="etcd-snapshots"}', values: 118800x200}
+    alert_rule_test:
+      - {alertname: BackupNeverSucceeded, eval_time: 33h, exp_alerts: []}
+      - {alertname: BackupOverdue, eval_time: 73h, exp_alerts: []}
+      - {alertname: BackupLost, eval_time: 73h, exp_alerts: []}
+      - alertname: BackupNeverSucceeded
+        eval_time: 73h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: etcd-snapshots}
+            exp_annotations:
+              evidence: "fault 262800 262800 BackupNeverSucceeded/warning/gjallarhorn-exporter/odin/etcd-snapshots/\ninterval 3600"
+              summary: "etcd-snapshots: never succeeded since it was set up 3 days ago. Start it by hand"
+              over: "etcd-snapshots: missing backup alert cleared"
+              action: >-
+                Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain
+                backup` on odin.
+              description: "This backup is in the exporter's configuration, and not one good copy of it was found."
+              runbook_url: /runbooks/BackupNeverSucceeded
+
+  - name: all backups gone is critical, the newest deleted a warning for a day, an old one that expires is nothing
+    interval: 1h
+    input_series:
+      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x10 1x90}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 7200x10 0x90}
+      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="home"}', values: 0x10 1x90}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="home"}', values: 7200x10 3600x90}
+      - {series: 'backup_lost_total{job="gjallarhorn-exporter",instance="odin",target="calm"}', values: 3x100}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="calm"}', values: 7200x100}
+    alert_rule_test:
+      - alertname: BackupLost
+        eval_time: 12h
+        exp_alerts:
+          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: photos}
+            exp_annotations:
+              evidence: "fault 43200 43200 BackupLost/critical/gjallarhorn-exporter/odin/photos/\ninterval 3600"
+              summary: "photos: all good backups are GONE. Who deleted them?"
+              over: "photos: lost backup alert cleared"
+              action: >-
+                Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup.
+              description: >-
+                Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
+                script, or somebody who should not have access.
+              runbook_url: /runbooks/BackupLost
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: home}
+            exp_annotations:
+              evidence: "fault 43200 43200 BackupLost/warning/gjallarhorn-exporter/odin/home/\ninterval 3600"
+              summary: "home: newest backup was deleted, the last good one is 11 h old"
+              over: "home: lost backup alert cleared"
+              action: >-
+                Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup.
+              description: >-
+                Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
+                script, or somebody who should not have access.
+              runbook_url: /runbooks/BackupLost
+    promql_expr_test:
+      - expr: count by (target) (ALERTS{alertname="BackupLost"})
+        eval_time: 50h
+        exp_samples: [{labels: '{target="photos"}', value: 1}]
