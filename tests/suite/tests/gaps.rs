@@ -1,0 +1,267 @@
+//! Takes the data of every shipped alert away while it fires. promtool evaluates the rules, and the router's engine makes the messages.
+
+#![expect(clippy::print_stdout, reason = "a person reads what the phone showed")]
+
+mod cases;
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_rig::place::{checkout, temporary};
+use gjallarhorn_suite::contract::rules::SETS;
+use gjallarhorn_suite::phone::{Message, Phone};
+use gjallarhorn_suite::promtool::{self, Firing};
+use gjallarhorn_suite::tree;
+use serde_json::{Value, json};
+
+use cases::{Case, Column, Phase};
+
+const MINUTE: u64 = 60;
+/// The morning, so that no message waits for the end of the night.
+const START_HOUR: u64 = 8;
+
+/// Seconds between two scrapes, and between two evaluations.
+#[derive(Clone, Copy, Debug)]
+struct Intervals {
+    scrape: u64,
+    evaluation: u64,
+}
+
+/// The shipped rules of one alert and of the Watchdog, as two groups.
+struct Rules {
+    groups: Vec<Value>,
+    /// Its `for`, in seconds.
+    wait: u64,
+    tells_removal: bool,
+}
+
+fn cases() -> Result<Vec<Case>> {
+    cases::parse(&tree::read(&checkout().join("rules/tests/gaps.txt"))?)
+}
+
+fn shipped_groups() -> Result<Vec<Value>> {
+    let mut groups = Vec::new();
+    for set in SETS.iter().map(|set| checkout().join("rules").join(set)) {
+        for file in tree::files(&set, ".yaml")? {
+            let file: Value = yaml_serde::from_str(&tree::read(&set.join(file))?)?;
+            groups.extend(file["groups"].as_array().cloned().context("groups")?);
+        }
+    }
+    Ok(groups)
+}
+
+fn rules_of(group: &Value) -> impl Iterator<Item = &Value> {
+    group["rules"].as_array().into_iter().flatten()
+}
+
+/// The alert that a rule belongs to; `None` for those that all alerts of a group share.
+fn owner(rule: &Value) -> Option<&str> {
+    rule["alert"].as_str().or(rule["labels"]["alertname"].as_str())
+}
+
+impl Rules {
+    fn of(case: &Case, groups: &[Value]) -> Result<Self> {
+        let group = groups.iter().find(|group| rules_of(group).any(|rule| owner(rule) == Some(&case.alert)));
+        let group = group.context("no such alert")?;
+        let rules: Vec<&Value> =
+            rules_of(group).filter(|rule| owner(rule).is_none_or(|name| name == case.alert)).collect();
+        let own = rules.iter().filter(|rule| rule["labels"]["severity"] == case.severity);
+        let alert = own.clone().find(|rule| rule["alert"].is_string()).context("no such severity")?;
+        let wait = alert["for"].as_str().or(alert["expr"].as_str()).and_then(|text| text.rsplit(' ').next());
+        let watchdog: Vec<&Value> =
+            groups.iter().flat_map(rules_of).filter(|rule| rule["alert"] == "Watchdog").collect();
+        Ok(Self {
+            wait: wait.context("its wait")?.trim_end_matches('s').parse()?,
+            tells_removal: own.filter_map(|rule| rule["expr"].as_str()).any(|expr| expr.contains("\"removed\", \"\"")),
+            groups: vec![
+                json!({"name": group["name"], "rules": rules}),
+                json!({"name": "watchdog", "rules": watchdog}),
+            ],
+        })
+    }
+}
+
+/// A course of events, in phases of whole scrape intervals.
+struct Course {
+    phases: Vec<Phase>,
+    intervals: Intervals,
+    generations: &'static [&'static str],
+}
+
+impl Course {
+    /// Healthy at first, then the fault until the alert fires.
+    fn until_it_fires(case: &Case, rules: &Rules, intervals: Intervals) -> Self {
+        let mut course = Self { phases: Vec::new(), intervals, generations: &["old"] };
+        course.add(Column::Healthy, (16 * MINUTE).max(case.after));
+        course.add(Column::Fault, rules.wait + 24 * MINUTE);
+        course
+    }
+
+    fn add(&mut self, column: Column, seconds: u64) {
+        self.without(column, seconds, BTreeSet::new());
+    }
+
+    fn without(&mut self, column: Column, seconds: u64, missing: BTreeSet<String>) {
+        let seconds = seconds.next_multiple_of(self.intervals.scrape);
+        self.phases.push(Phase { seconds, column, missing, generations: self.generations });
+    }
+
+    /// Some metrics are away, and come back with the fault.
+    fn gap(&mut self, seconds: u64, missing: BTreeSet<String>) {
+        self.without(Column::Fault, seconds, missing);
+        self.add(Column::Fault, 6 * MINUTE);
+    }
+
+    fn now(&self) -> u64 {
+        self.phases.iter().map(|phase| phase.seconds).sum()
+    }
+
+    fn messages(&self, case: &Case, rules: &Rules) -> Result<Vec<Message>> {
+        let folder = temporary()?;
+        let file = folder.path().join("rules.json");
+        std::fs::write(&file, json!({"groups": rules.groups}).to_string())?;
+        let Intervals { scrape, evaluation } = self.intervals;
+        let times = (case.after..self.now()).step_by(evaluation as usize);
+        let ask =
+            |time| [&case.alert, "Watchdog"].map(|name| json!({"alertname": name, "eval_time": format!("{time}s")}));
+        let test = json!({
+            "rule_files": [file],
+            "evaluation_interval": format!("{evaluation}s"),
+            "group_eval_order": [rules.groups[0]["name"], "watchdog"],
+            "tests": [{
+                "interval": format!("{scrape}s"),
+                "input_series": case.input(&self.phases, scrape)?,
+                "alert_rule_test": times.clone().flat_map(ask).collect::<Vec<_>>(),
+            }],
+        });
+        let alerts = promtool::alerts(&promtool::differences(&test.to_string())?)?;
+        let mut phone = Phone::new(START_HOUR)?;
+        for time in times {
+            phone.evaluated(time, alerts.get(&time).unwrap_or(&Firing::new()))?;
+        }
+        Ok(phone.wait_until(self.now())?.to_vec())
+    }
+}
+
+fn show(messages: &[Message]) -> String {
+    let line =
+        |one: &Message| format!("{:>7} s {} {}\n", one.second, if one.rings { "rings" } else { "     " }, one.line);
+    messages.iter().map(line).collect()
+}
+
+fn is_green(message: &Message) -> bool {
+    message.line.starts_with('✅')
+}
+
+/// Reminders are the only sounds after the first.
+fn check_rings(case: &Case, messages: &[Message]) -> Result<()> {
+    let first = messages.first().context("it does not fire")?;
+    ensure!(first.rings || case.severity == "info", "the first message does not ring");
+    let is_reminder = |message: &Message| message.second >= first.second + 4 * 3600 && message.line.contains("still");
+    ensure!(messages[1..].iter().all(|message| !message.rings || is_reminder(message)), "it rings again");
+    Ok(())
+}
+
+/// Returns the seconds from the recovery to its message, without the time that the rule needs by its nature.
+fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64> {
+    let mut course = Course::until_it_fires(case, rules, intervals);
+    let (fires, all) = (course.now(), case.metrics());
+    course.gap(intervals.scrape, all.clone());
+    let short_gap_ends = course.now();
+    for metric in all.iter().filter(|_| all.len() > 1) {
+        course.gap(10 * MINUTE, [metric.clone()].into());
+    }
+    course.gap(10 * MINUTE, all.clone());
+    let long_gap = course.now();
+    course.gap(180 * MINUTE, all.clone());
+    course.add(Column::Fault, 4 * MINUTE);
+    for generations in [&["old", "new"][..], &["new"]] {
+        course.generations = generations;
+        course.add(Column::Fault, 4 * MINUTE);
+    }
+    let recovery = course.now();
+    course.add(Column::Healthy, case.within + 10 * MINUTE);
+
+    let messages = course.messages(case, rules)?;
+    let check = || {
+        check_rings(case, &messages)?;
+        ensure!(messages[0].second < fires, "it fires late");
+        ensure!(!messages.iter().any(|one| (fires..short_gap_ends).contains(&one.second)), "one failed scrape is told");
+        let (before, after): (Vec<_>, Vec<_>) = messages.iter().partition(|message| message.second < recovery);
+        let has_ended = |message: &&Message| is_green(message) || message.line.contains(": removed,");
+        ensure!(!before.iter().any(has_ended), "it ends while the fault stands");
+        let says_unknown =
+            |second| before.iter().rfind(|one| one.second < second).is_some_and(|one| one.line.starts_with('❔'));
+        // A rule about events knows of them until its window has passed. Some faults are that there is no data.
+        let is_unknown = says_unknown(long_gap + 180 * MINUTE) || case.within >= 3 * 3600 || all.is_empty();
+        ensure!(is_unknown, "three hours without data are not told");
+        ensure!(!says_unknown(recovery), "it is still unknown when data is back");
+        // The edit, and for a critical alert a line that says so too.
+        let green: Vec<_> = after.iter().filter(|message| is_green(message)).collect();
+        ensure!(green.len() == if case.severity == "critical" { 2 } else { 1 }, "{} green messages", green.len());
+        Ok((green[0].second - recovery).saturating_sub(case.within))
+    };
+    check().with_context(|| format!("recovery at {recovery} s\n{}", show(&messages)))
+}
+
+fn ends_as_removed(case: &Case, rules: &Rules, intervals: Intervals) -> Result<()> {
+    let mut course = Course::until_it_fires(case, rules, intervals);
+    course.add(Column::Removed, case.within + 16 * MINUTE);
+    let messages = course.messages(case, rules)?;
+    let is_removed = messages.last().is_some_and(|message| message.line.contains(": removed,"));
+    ensure!(is_removed && !messages.iter().any(is_green), "it does not end as removed:\n{}", show(&messages));
+    check_rings(case, &messages)
+}
+
+/// `GJALLARHORN_ALERTS` selects the alerts whose name contains it. A recovery may take `limit` seconds of simulated time.
+fn run(intervals: Intervals, limit: u64, with_long_cases: bool) -> Result<()> {
+    let only = std::env::var("GJALLARHORN_ALERTS").unwrap_or_default();
+    let is_wanted = |case: &Case| case.alert.contains(&only) && (with_long_cases || case.after + case.within < 86_400);
+    let (groups, mut wrong, mut slowest, mut count) = (shipped_groups()?, Vec::new(), 0, 0);
+    for case in cases()?.into_iter().filter(is_wanted) {
+        let rules = Rules::of(&case, &groups)?;
+        let result = outlasts_gaps(&case, &rules, intervals).and_then(|seconds| {
+            slowest = slowest.max(seconds);
+            ensure!(seconds <= limit, "the recovery takes {seconds} s");
+            if case.can_be_removed() { ends_as_removed(&case, &rules, intervals) } else { Ok(()) }
+        });
+        wrong.extend(result.err().map(|error| format!("{} {}: {error:#}", case.alert, case.severity)));
+        count += 1;
+    }
+    println!("{count} rules at {intervals:?}; the slowest recovery took {slowest} s");
+    ensure!(count > 0 && wrong.is_empty(), "{}", wrong.join("\n"));
+    Ok(())
+}
+
+#[test]
+fn every_rule_has_a_case() -> Result<()> {
+    let (groups, cases) = (shipped_groups()?, cases()?);
+    let alerts =
+        groups.iter().flat_map(rules_of).filter(|rule| rule["alert"].is_string() && rule["alert"] != "Watchdog");
+    let shipped: BTreeSet<_> =
+        alerts.map(|rule| (rule["alert"].as_str(), rule["labels"]["severity"].as_str())).collect();
+    assert_eq!(shipped, cases.iter().map(|case| (Some(&*case.alert), Some(&*case.severity))).collect());
+    // These two take a day to say so. rules/tests/changing-days.yaml has them.
+    for case in cases.iter().filter(|case| !["PiFanGone", "PiSensorLost"].contains(&&*case.alert)) {
+        assert_eq!(case.can_be_removed(), Rules::of(case, &groups)?.tells_removal, "{}", case.alert);
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn every_alert_outlasts_missing_data_at_two_minutes() -> Result<()> {
+    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, true)
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn every_alert_outlasts_missing_data_at_15_seconds() -> Result<()> {
+    run(Intervals { scrape: 15, evaluation: 15 }, 2 * MINUTE, false)
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn every_alert_outlasts_missing_data_if_scrapes_are_rarer_than_evaluations() -> Result<()> {
+    run(Intervals { scrape: 120, evaluation: 30 }, 6 * MINUTE, false)
+}
