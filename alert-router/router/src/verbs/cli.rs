@@ -82,8 +82,9 @@ pub enum Verb {
     Setup(SetupOptions),
     /// Check the configuration, the state folder and every secret, and connect to every target
     ///
-    /// Nothing is sent. With the URLs of Prometheus and Alertmanager it also finds the usual mistakes there, and prints the
-    /// lines that correct them. Exit code 0 if all is well, 1 if something was found, 2 if the file is bad.
+    /// Nothing is sent. With the URLs of Prometheus and Alertmanager it also finds the usual mistakes there, prints the
+    /// lines that correct them, and asks the running router whether their Watchdog alert arrives. It may wait two minutes for
+    /// that. What it cannot see is called "not checked". Exit code 0 if nothing failed, 1 if something did, 2 if the file is bad.
     Check(CheckOptions),
     /// Say what happened to an alert: when it was received, what was decided, and each attempt to send it
     ///

@@ -1,76 +1,98 @@
-//! Mistakes in Alertmanager: the receiver for this router, the way of the Watchdog, and messages that come twice.
+//! What Alertmanager says about itself.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use anyhow::{Result, bail};
-use gjallarhorn_service::config::parse;
+use anyhow::{Context as _, Result};
+use gjallarhorn_engine::Labels;
+use jiff::Timestamp;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 
-use super::finding::{Finding, Server, names, shown};
+use super::routes::{Condition, Route, Written};
+use super::server::{Server, configuration, date};
+use super::shipped::{WATCHDOG, is_ours};
 
-/// The largest configuration.
-const LIMIT_BYTES: usize = 1 << 20;
-/// The deepest one; see [`depth`].
-const LIMIT_DEPTH: usize = 500;
-
-/// What Alertmanager says about itself.
+/// Its configuration and state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Alertmanager {
-    /// Its configuration.
-    config: Config,
-    /// The Watchdog alerts that it has now.
+    pub(super) route: Route,
+    pub(super) receivers: Vec<Receiver>,
+    /// The Watchdog alerts that it has now, of all projects.
     pub(super) watchdogs: Vec<Alert>,
+    /// `None` if its page `/metrics` cannot be read.
+    pub(super) figures: Option<Figures>,
+    /// `None` if they cannot be read.
+    pub(super) silences: Option<Vec<Silence>>,
+}
+
+/// From its metrics.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Figures {
+    /// The time by its clock.
+    pub(super) now: Timestamp,
+    pub(super) has_reloaded: bool,
+    /// Seconds since it last loaded a configuration.
+    pub(super) config_age: u64,
+    /// Webhooks since its start, to anybody.
+    pub(super) accepted: u64,
+    pub(super) failed: u64,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 struct Config {
-    route: Route,
+    route: Written,
     receivers: Vec<Receiver>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-struct Route {
-    /// Without one, that of the parent applies.
-    receiver: Option<String>,
-    matchers: Vec<String>,
-    #[serde(rename = "match")]
-    equal: BTreeMap<String, String>,
-    match_re: BTreeMap<String, String>,
-    #[serde(rename = "continue")]
-    goes_on: bool,
-    routes: Vec<Route>,
+pub(super) struct Receiver {
+    pub(super) name: String,
+    pub(super) webhook_configs: Vec<Webhook>,
+    pub(super) discord_configs: Vec<IgnoredAny>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-struct Receiver {
-    name: String,
-    webhook_configs: Vec<Webhook>,
-    discord_configs: Vec<IgnoredAny>,
-}
-
-#[derive(Clone, Debug, Deserialize)]
-#[serde(default)]
-struct Webhook {
-    /// Newer versions show `<secret>`.
+pub(super) struct Webhook {
     url: Option<String>,
-    send_resolved: bool,
-    max_alerts: u64,
+    pub(super) send_resolved: Option<bool>,
+    pub(super) max_alerts: u64,
+    http_config: Option<HttpConfig>,
 }
 
-impl Default for Webhook {
-    fn default() -> Webhook {
-        Webhook { url: None, send_resolved: true, max_alerts: 0 }
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct HttpConfig {
+    authorization: Option<Authorization>,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+struct Authorization {
+    credentials_file: Option<String>,
+}
+
+impl Webhook {
+    /// Its URL, unless it is in a file or hidden, as newer versions do. It may contain a secret.
+    pub(super) fn url(&self) -> Option<&str> {
+        self.url.as_deref().filter(|url| !matches!(*url, "" | "<secret>"))
+    }
+
+    pub(super) fn token_file(&self) -> Option<&str> {
+        self.http_config.as_ref()?.authorization.as_ref()?.credentials_file.as_deref()
     }
 }
 
 /// An alert with the receivers that get it.
 #[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default)]
+#[serde(default, rename_all = "camelCase")]
 pub(super) struct Alert {
+    pub(super) fingerprint: String,
+    pub(super) labels: Labels,
+    annotations: Labels,
+    pub(super) starts_at: Timestamp,
     receivers: Vec<Name>,
     status: Status,
 }
@@ -85,6 +107,64 @@ struct Name {
 #[serde(default)]
 struct Status {
     state: String,
+}
+
+impl Alert {
+    pub(super) fn receivers(&self) -> BTreeSet<&str> {
+        self.receivers.iter().map(|receiver| receiver.name.as_str()).collect()
+    }
+
+    pub(super) fn is_suppressed(&self) -> bool {
+        self.status.state == "suppressed"
+    }
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct Silence {
+    pub(super) id: String,
+    pub(super) ends_at: String,
+    matchers: Vec<SilenceMatcher>,
+    status: Status,
+}
+
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct SilenceMatcher {
+    name: String,
+    value: String,
+    is_regex: bool,
+    is_equal: Option<bool>,
+}
+
+impl Silence {
+    /// Its matchers; `None` unless it is active.
+    pub(super) fn conditions(&self) -> Option<Vec<Condition>> {
+        let condition = |matcher: &SilenceMatcher| {
+            let operator = match (matcher.is_equal.unwrap_or(true), matcher.is_regex) {
+                (true, false) => "=",
+                (true, true) => "=~",
+                (false, false) => "!=",
+                (false, true) => "!~",
+            };
+            Condition::new(&matcher.name, operator, &matcher.value)
+        };
+        (self.status.state == "active" && !self.matchers.is_empty())
+            .then(|| self.matchers.iter().map(condition).collect())
+    }
+}
+
+impl Alertmanager {
+    /// The Watchdog alerts of our rules.
+    pub(super) fn own_watchdogs(&self) -> impl Iterator<Item = &Alert> {
+        self.watchdogs.iter().filter(|alert| is_ours(WATCHDOG, &alert.annotations))
+    }
+
+    /// The webhooks of these receivers.
+    pub(super) fn webhooks<'a>(&'a self, names: &BTreeSet<&str>) -> Vec<(&'a str, &'a Webhook)> {
+        let receivers = self.receivers.iter().filter(|receiver| names.contains(receiver.name.as_str()));
+        receivers.flat_map(|one| one.webhook_configs.iter().map(|webhook| (one.name.as_str(), webhook))).collect()
+    }
 }
 
 #[derive(Deserialize)]
@@ -103,136 +183,35 @@ struct Original {
 /// It does not answer, or not as Alertmanager does.
 pub(super) async fn ask(server: &Server) -> Result<Alertmanager> {
     let about: About = server.get("/api/v2/status").await?;
-    let text = &about.config.original;
-    if text.len() > LIMIT_BYTES || depth(text) > LIMIT_DEPTH {
-        bail!("its configuration is too large");
-    }
-    let watchdogs = server.get("/api/v2/alerts?filter=alertname%3D%22Watchdog%22").await?;
-    Ok(Alertmanager { config: parse("its configuration", text)?, watchdogs })
+    let Config { route, receivers } = configuration(&about.config.original)?;
+    Ok(Alertmanager {
+        route: Route::new(&route, &Route::default()),
+        receivers,
+        watchdogs: server.get("/api/v2/alerts?filter=alertname%3D%22Watchdog%22").await?,
+        figures: figures(server).await.ok(),
+        silences: server.get("/api/v2/silences").await.ok(),
+    })
 }
 
-/// The most brackets that are open at the same time. The parser needs a time that grows with the square of this.
-fn depth(text: &str) -> usize {
-    let (mut open, mut deepest) = (0_usize, 0);
-    for byte in text.bytes() {
-        match byte {
-            b'[' | b'{' => open += 1,
-            b']' | b'}' => open = open.saturating_sub(1),
-            _ => {}
-        }
-        deepest = deepest.max(open);
-    }
-    deepest
-}
-
-/// Everything wrong with it. `receiver` is the text of a receiver and route that work.
-#[must_use]
-pub(super) fn judge(alertmanager: &Alertmanager, receiver: &str) -> Vec<Finding> {
-    let config = &alertmanager.config;
-    let routers = routers(&config.receivers);
-    let own: BTreeSet<&str> = routers.iter().map(|(receiver, _)| receiver.name.as_str()).collect();
-    if !leads_to(&config.route, "", &own) {
-        let what = "no alert is sent to this router. Put this into alertmanager.yml:";
-        return vec![Finding::new(what, receiver)];
-    }
-    let mut findings: Vec<Finding> =
-        routers.iter().flat_map(|(receiver, webhook)| settings(receiver, webhook)).collect();
-    findings.extend(alertmanager.watchdogs.iter().find_map(|alert| watchdog(alert, &own)));
-    findings.extend(doubled(config, &own));
-    findings
-}
-
-/// The receivers that send to this router, with their webhooks.
-fn routers(receivers: &[Receiver]) -> Vec<(&Receiver, &Webhook)> {
-    let all = receivers.iter().flat_map(|receiver| receiver.webhook_configs.iter().map(move |one| (receiver, one)));
-    let (hidden, shown): (Vec<_>, Vec<_>) =
-        all.partition(|(_, webhook)| webhook.url.as_deref().is_none_or(|url| url.is_empty() || url == "<secret>"));
-    let mut found: Vec<_> = shown
-        .into_iter()
-        .filter(|(_, webhook)| webhook.url.as_deref().is_some_and(|url| url.contains("/v1/alertmanager")))
-        .collect();
-    let named = hidden.iter().copied().filter(|(receiver, _)| receiver.name.contains("gjallarhorn"));
-    found.extend(named);
-    // Behind a hidden URL may be this router, whatever the receiver is called.
-    if found.is_empty() { hidden } else { found }
-}
-
-/// What a webhook for this router must not set.
-fn settings(receiver: &Receiver, webhook: &Webhook) -> Vec<Finding> {
-    let name = shown(&receiver.name);
-    let lines = |line: &str| format!("receivers:\n  - name: {name}\n    webhook_configs:\n      - {line}");
-    let mut findings = Vec::new();
-    if !webhook.send_resolved {
-        let what = format!("the receiver `{name}` does not send the end of alerts, so no message ever turns green:");
-        findings.push(Finding::new(what, lines("send_resolved: true")));
-    }
-    if webhook.max_alerts > 0 {
-        let what = format!("the receiver `{name}` cuts off alerts, and may call a group resolved that still fires:");
-        findings.push(Finding::new(what, lines("max_alerts: 0")));
-    }
-    findings
-}
-
-/// Why the Watchdog does not reach this router.
-fn watchdog(alert: &Alert, own: &BTreeSet<&str>) -> Option<Finding> {
-    if alert.status.state == "suppressed" {
-        let what = "the alert `Watchdog` is silenced or inhibited, so the router cannot notice that alerts have stopped. Find the silence:";
-        return Some(Finding::new(what, "amtool silence query alertname=Watchdog"));
-    }
-    if alert.receivers.iter().any(|receiver| own.contains(receiver.name.as_str())) {
-        return None;
-    }
-    let others = names(alert.receivers.iter().map(|receiver| receiver.name.as_str()));
-    let what = format!(
-        "the alert `Watchdog` goes to `{others}` and not to this router, which therefore cannot notice that alerts have stopped. Put \
-         this before the other routes:"
-    );
-    Some(Finding::new(what, watchdog_route(own.first().copied().unwrap_or("gjallarhorn"))))
-}
-
-fn watchdog_route(receiver: &str) -> String {
-    format!(
-        "route:\n  routes:\n    - matchers: [alertname=\"Watchdog\"]\n      receiver: {}\n      group_wait: 0s\n      \
-         group_interval: 1m\n      repeat_interval: 1m",
-        shown(receiver)
-    )
-}
-
-/// Whether a route or one below it has one of the receivers.
-fn leads_to(route: &Route, parent: &str, receivers: &BTreeSet<&str>) -> bool {
-    let receiver = route.receiver.as_deref().unwrap_or(parent);
-    receivers.contains(receiver) || route.routes.iter().any(|child| leads_to(child, receiver, receivers))
-}
-
-/// A receiver with which Alertmanager itself writes to Discord what this router writes, too.
-fn doubled(config: &Config, own: &BTreeSet<&str>) -> Option<Finding> {
-    let is_discord = |receiver: &&Receiver| !receiver.discord_configs.is_empty();
-    let discord: BTreeSet<&str> = config.receivers.iter().filter(is_discord).map(|one| one.name.as_str()).collect();
-    let same = discord.intersection(own).next().copied();
-    let name =
-        same.or_else(|| goes_both_ways(&config.route, "", &discord, own).then(|| discord.first().copied())?)?;
-    let what =
-        "Alertmanager writes alerts to Discord itself, and this router writes them, too. Remove its own receiver:";
-    Some(Finding::new(what, format!("receivers:\n  - name: {}\n    discord_configs: # remove this", shown(name))))
-}
-
-/// Whether alerts go to Discord directly and to this router: over a route that says `continue`. Alerts about the router itself
-/// may do that.
-fn goes_both_ways(route: &Route, parent: &str, discord: &BTreeSet<&str>, own: &BTreeSet<&str>) -> bool {
-    let receiver = route.receiver.as_deref().unwrap_or(parent);
-    let is_both = |index: usize, first: &Route| {
-        first.goes_on
-            && !is_about_router(first)
-            && route.routes.iter().skip(index + 1).any(|second| {
-                let reach = |one: &Route, receivers| leads_to(one, receiver, receivers);
-                (reach(first, discord) && reach(second, own)) || (reach(first, own) && reach(second, discord))
-            })
+async fn figures(server: &Server) -> Result<Figures> {
+    let response = server.page("/metrics").await?;
+    let now = date(&response).context("no date")?;
+    let page = String::from_utf8_lossy(&response.body);
+    let sum = |name: &str, label: &str| {
+        let samples = page.lines().filter_map(|line| line.strip_prefix(name)?.rsplit_once(' '));
+        let samples = samples.filter(|(labels, _)| labels.contains(label));
+        // Whole numbers and seconds, none negative.
+        let sum = samples.filter_map(|(_, value)| value.parse::<f64>().ok()).reduce(|sum, value| sum + value);
+        sum.map(|sum| sum as u64)
     };
-    route.routes.iter().enumerate().any(|(index, first)| is_both(index, first))
-        || route.routes.iter().any(|child| goes_both_ways(child, receiver, discord, own))
-}
-
-fn is_about_router(route: &Route) -> bool {
-    let texts = route.matchers.iter().chain(route.equal.values()).chain(route.match_re.values());
-    texts.into_iter().any(|text| text.contains("Router"))
+    let webhooks = |name| sum(name, "integration=\"webhook\"").unwrap_or(0);
+    let failed = webhooks("alertmanager_notification_requests_failed_total");
+    let loaded = sum("alertmanager_config_last_reload_success_timestamp_seconds", "").context("no time of a reload")?;
+    Ok(Figures {
+        now,
+        has_reloaded: sum("alertmanager_config_last_reload_successful", "").context("no result of a reload")? == 1,
+        config_age: now.as_second().unsigned_abs().saturating_sub(loaded),
+        accepted: webhooks("alertmanager_notification_requests_total").saturating_sub(failed),
+        failed,
+    })
 }

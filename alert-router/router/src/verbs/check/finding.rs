@@ -1,18 +1,30 @@
-//! What `check` finds in Prometheus and Alertmanager, and how it asks them.
+//! What `check` has to say, and how it is printed.
 
-use anyhow::{Context, Result, bail};
-use gjallarhorn_client::{Client, Method, Request, Settings};
-use serde::de::DeserializeOwned;
+use anyhow::Result;
 
-/// The largest answer: some thousand targets or rules.
-const LIMIT_BYTES: usize = 32 << 20;
+use crate::verbs::print;
+
 /// The longest text of a server that is repeated.
 const LONGEST: usize = 200;
 
-/// One mistake.
+/// What a finding means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// It was seen to work.
+    Good,
+    /// It may be meant so.
+    Warning,
+    /// It cannot be seen from here, or not yet.
+    NotChecked,
+    /// It must be corrected.
+    Mistake,
+}
+
+/// One thing that was looked at.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Finding {
-    /// What is wrong, and what follows from it.
+    pub(super) kind: Kind,
+    /// What was found, and what follows from it.
     pub(super) what: String,
     /// What to write, and where.
     pub(super) change: String,
@@ -20,58 +32,69 @@ pub(super) struct Finding {
 
 impl Finding {
     /// A mistake and the lines that correct it.
-    #[must_use]
     pub(super) fn new(what: impl Into<String>, change: impl Into<String>) -> Finding {
-        Finding { what: what.into(), change: change.into() }
+        Finding { kind: Kind::Mistake, what: what.into(), change: change.into() }
+    }
+
+    pub(super) fn good(what: impl Into<String>) -> Finding {
+        Finding { kind: Kind::Good, ..Finding::new(what, "") }
+    }
+
+    pub(super) fn warning(what: impl Into<String>) -> Finding {
+        Finding { kind: Kind::Warning, ..Finding::new(what, "") }
+    }
+
+    pub(super) fn not_checked(what: impl Into<String>) -> Finding {
+        Finding { kind: Kind::NotChecked, ..Finding::new(what, "") }
     }
 
     /// The text for a person, with the lines indented.
-    #[must_use]
-    pub(super) fn text(&self) -> String {
+    pub(super) fn text(&self, topic: &str) -> String {
         let lines: String = self.change.lines().map(|line| format!("    {line}\n")).collect();
-        format!("{}\n{lines}", self.what)
+        let head = match self.kind {
+            Kind::Good => topic.to_owned(),
+            Kind::Warning => "warning".to_owned(),
+            Kind::NotChecked => format!("{topic}: not checked"),
+            Kind::Mistake => format!("{topic}: failed"),
+        };
+        format!("{head}: {}\n{lines}", self.what)
     }
 }
 
-/// A server with an API, at the URL that a person gave.
-#[derive(Clone, Debug)]
-pub(super) struct Server {
-    client: Client,
-    url: String,
+impl From<Result<String>> for Finding {
+    fn from(found: Result<String>) -> Finding {
+        found.map_or_else(Finding::from, Finding::good)
+    }
 }
 
-impl Server {
-    /// The server at `url`.
-    ///
-    /// # Errors
-    /// No client can be made.
-    pub(super) fn new(url: &str) -> Result<Server> {
-        // These servers are in the own network, and most have no TLS. No secret is sent to them.
-        let settings = Settings { plain_anywhere: true, body_limit: LIMIT_BYTES, ..Settings::default() };
-        Ok(Server { client: Client::new(settings)?, url: url.trim_end_matches('/').to_owned() })
+impl From<anyhow::Error> for Finding {
+    fn from(error: anyhow::Error) -> Finding {
+        Finding::new(
+            format!("{error:#}").replace("?: ", "? ").replace(|letter: char| letter.is_control() && letter != '\n', ""),
+            "",
+        )
     }
+}
 
-    /// Reads JSON from a path of the API.
-    ///
-    /// # Errors
-    /// It does not answer with success, or with something else.
-    pub(super) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
-        let page = path.split('?').next().unwrap_or(path);
-        serde_json::from_str(&self.text(path).await?)
-            .with_context(|| format!("{page} gives something else than expected"))
-    }
+/// Whether nothing failed and everything was checked.
+pub(super) fn are_clean(findings: &[Finding]) -> bool {
+    findings.iter().all(|finding| matches!(finding.kind, Kind::Good | Kind::Warning))
+}
 
-    /// Reads a page.
-    ///
-    /// # Errors
-    /// It does not answer with success and text.
-    pub(super) async fn text(&self, path: &str) -> Result<String> {
-        let page = path.split('?').next().unwrap_or(path);
-        let response = self.client.send(Request::new(Method::GET, &format!("{}{path}", self.url))?).await?;
-        if response.status != 200 {
-            bail!("{}{page} answers with status {}. Is this the right server?", self.url, response.status);
+/// Prints findings and counts them.
+#[derive(Debug, Default)]
+pub(super) struct Tally {
+    pub(super) failed: usize,
+    pub(super) not_checked: usize,
+}
+
+impl Tally {
+    pub(super) fn say(&mut self, topic: &str, findings: impl IntoIterator<Item = Finding>) {
+        for finding in findings {
+            self.failed += usize::from(finding.kind == Kind::Mistake);
+            self.not_checked += usize::from(finding.kind == Kind::NotChecked);
+            print(&finding.text(topic));
         }
-        String::from_utf8(response.body.to_vec()).with_context(|| format!("{page} gives no text"))
     }
 }
 
@@ -83,9 +106,18 @@ pub(super) fn shown(text: &str) -> String {
 
 /// Names in one line: the first ones, and how many more there are.
 #[must_use]
-pub(super) fn names<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
+pub(super) fn names(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     const SHOWN: usize = 8;
-    let all: Vec<&str> = names.into_iter().collect();
-    let first = all.iter().take(SHOWN).map(|name| shown(name)).collect::<Vec<_>>().join(", ");
+    let all: Vec<String> = names.into_iter().map(|name| shown(name.as_ref())).collect();
+    let first = all[..all.len().min(SHOWN)].join(", ");
     if all.len() > SHOWN { format!("{first} and {} more", all.len() - SHOWN) } else { first }
+}
+
+/// A time in its largest unit that leaves two digits or so.
+pub(super) fn time(seconds: u64) -> String {
+    match seconds {
+        0..=150 => format!("{seconds} s"),
+        151..7200 => format!("{} min", (seconds + 30) / 60),
+        _ => format!("{} h", seconds / 3600),
+    }
 }

@@ -1,26 +1,45 @@
 //! `check`: is the file good, are the secrets there, does everyone answer? Nothing is sent.
 //!
-//! With the URLs of [`prometheus`] and [`alertmanager`] it also looks for mistakes there. What these servers answer is not
-//! trusted: it is limited, and cleaned before it is shown.
+//! With the URLs of Prometheus and Alertmanager, [`chain`] follows an alert from its rule to the running router. What these servers
+//! answer is not trusted: it is limited, and cleaned before it is shown. What cannot be seen is called "not checked".
 
 mod alertmanager;
+mod chain;
+mod files;
 mod finding;
+mod missing;
 mod prometheus;
+mod proof;
+mod routes;
+mod routing;
+mod rules;
+mod scrapes;
+mod server;
+mod service_user;
+mod shipped;
+
+#[cfg(test)]
+mod tests;
 
 use std::path::Path;
 use std::process::ExitCode;
 
-use anyhow::{Result, anyhow, bail};
+use anyhow::Result;
+use gjallarhorn_client::Proxies;
 use gjallarhorn_service::runtime;
-use gjallarhorn_service::state::may_write;
+use gjallarhorn_service::secret::environment;
 use nix::sys::statfs::{FsType, statfs};
 
 use super::cli::{CheckOptions, Options};
-use super::{FAILED, WRONG, complain, print, read, serve, setup};
-use crate::config::Config;
+use super::{FAILED, WRONG, complain, print, read, serve};
+use crate::config::{Access, Config};
+use crate::pages;
 use crate::secrets::Credentials;
+use crate::serve::heartbeat;
 use crate::serve::reload::DEFAULT_FILE;
-use finding::{Finding, Server};
+use chain::Chain;
+use finding::{Finding, Tally};
+use server::Server;
 
 const ON_ZFS: &str = "\
 the journal is on a ZFS pool. If that pool hangs, the router cannot write, and may not tell you. Set `state_dir` to a folder on another
@@ -39,86 +58,53 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
         Some(file) => format!("configuration: {} is good\n", file.display()),
         None => format!("configuration: defaults, there is no {DEFAULT_FILE}\n"),
     });
-    source.warnings().iter().for_each(|warning| print(&format!("warning: {warning}\n")));
-    let outcome = runtime::block_on(async { look(&config, flags).await });
-    match outcome {
-        Ok(0) => ExitCode::SUCCESS,
-        Ok(bad) => {
-            print(&format!("{bad} of these checks failed\n"));
-            FAILED.into()
-        }
-        Err(error) => {
-            complain(error.as_ref());
-            FAILED.into()
-        }
+    let mut tally = Tally::default();
+    let mut warnings = source.warnings();
+    warnings.extend(pages::access::warnings(&config, options.web_config.as_deref()));
+    warnings.extend(Proxies::from_environment(&environment).warnings());
+    warnings.extend(is_on_zfs(&config.state_dir).then(|| ON_ZFS.to_owned()));
+    tally.say("configuration", warnings.into_iter().map(Finding::warning));
+    if let Err(error) = look(&config, source.file().as_deref(), options, flags, &mut tally) {
+        complain(error.as_ref());
+        return FAILED.into();
     }
+    match tally {
+        Tally { failed: 0, not_checked: 0 } => {}
+        Tally { failed: 0, .. } => {
+            print("nothing failed, but not everything was checked: it is not proven that alerts arrive\n")
+        }
+        Tally { failed, .. } => print(&format!("{failed} of these checks failed\n")),
+    }
+    if tally.failed == 0 { ExitCode::SUCCESS } else { FAILED.into() }
 }
 
-/// One line for each thing looked at; how many are bad.
-async fn look(config: &Config, flags: &CheckOptions) -> Result<usize> {
-    let mut bad = 0;
-    let mut say = |what: String, found: Result<String>| match found {
-        Ok(words) => print(&format!("{what}: {words}\n")),
-        Err(error) => {
-            bad += 1;
-            print(&format!("{what}: {error:#}\n"));
-        }
-    };
-    say("state".into(), state(config));
-    let secrets = config.secret_files();
-    let credentials = Credentials::read(&secrets, &config.certificate_files())?;
-    if is_on_zfs(&config.state_dir) {
-        say("warning".into(), Ok(ON_ZFS.into()));
-    }
-    say("secrets".into(), Ok(format!("{} read", secrets.len())));
+/// One line for each thing looked at.
+fn look(
+    config: &Config,
+    file: Option<&Path>,
+    options: &Options,
+    flags: &CheckOptions,
+    tally: &mut Tally,
+) -> Result<()> {
+    let credentials = &Credentials::read(&config.secret_files(), &config.certificate_files())?;
+    files::look(config, file, options.web_config.as_deref(), tally);
     if config.remote_targets().next().is_none() {
-        say("targets".into(), Ok("none, so alerts appear on the router's page /preview only".into()));
+        tally.say("targets", [Finding::good("none, so alerts appear on the router's page /preview only")]);
     }
     if flags.offline {
-        return Ok(bad);
+        return Ok(());
     }
-    for section in config.sections() {
-        section.check(&credentials).await.into_iter().for_each(|(what, found)| say(what, found));
-    }
-    if let Some(section) = &config.heartbeat {
-        say("heartbeat".into(), crate::serve::heartbeat::check(section, &credentials).await);
-    }
-    if has_pools().await {
-        say("warning".into(), Ok(BESIDE_ZFS.into()));
-    }
-    monitoring(config, flags).await.into_iter().for_each(|(what, found)| say(what, found));
-    Ok(bad)
-}
-
-/// The mistakes in Prometheus and Alertmanager, as far as their URLs are known.
-async fn monitoring(config: &Config, flags: &CheckOptions) -> Vec<(String, Result<String>)> {
-    let (mut lines, mut has_watchdog) = (Vec::new(), false);
-    let alertmanager = flags.alertmanager.as_ref().or(config.alertmanagers.first());
-    if let Some(url) = alertmanager {
-        let asked = async { alertmanager::ask(&Server::new(url)?).await }.await;
-        has_watchdog = asked.as_ref().is_ok_and(|alertmanager| !alertmanager.watchdogs.is_empty());
-        let judged = asked.map(|answers| alertmanager::judge(&answers, &setup::receiver(config)));
-        lines.extend(report("alertmanager", judged, "sends every alert to this router"));
-    }
-    if let Some(url) = flags.prometheus.as_ref().or(config.prometheus.as_ref()) {
-        let asked = async { prometheus::ask(&Server::new(url)?).await }.await;
-        let judged = asked.map(|answers| {
-            let mut findings = prometheus::judge(&answers);
-            findings.extend(prometheus::sends_to(&answers, alertmanager.map(String::as_str), has_watchdog));
-            findings
-        });
-        lines.extend(report("prometheus", judged, "scrapes the exporters, has the rules and sends its alerts"));
-    }
-    lines
-}
-
-fn report(server: &str, findings: Result<Vec<Finding>>, good: &str) -> Vec<(String, Result<String>)> {
-    let line = |found| (server.to_owned(), found);
-    match findings {
-        Ok(findings) if findings.is_empty() => vec![line(Ok(good.to_owned()))],
-        Ok(findings) => findings.iter().map(|finding| line(Err(anyhow!(finding.text())))).collect(),
-        Err(error) => vec![line(Err(error))],
-    }
+    runtime::block_on(async {
+        for section in config.sections() {
+            section.check(credentials).await.into_iter().for_each(|(what, found)| tally.say(&what, [found.into()]));
+        }
+        if let Some(section) = &config.heartbeat {
+            tally.say("heartbeat", [heartbeat::check(section, credentials).await.into()]);
+        }
+        tally.say("machine", has_pools().await.then(|| Finding::warning(BESIDE_ZFS)));
+        Chain { config, credentials, options, flags }.follow(tally).await;
+        Ok(())
+    })
 }
 
 /// Whether a folder, or the one in which it will be created, is on a ZFS pool.
@@ -131,24 +117,8 @@ fn is_on_zfs(folder: &Path) -> bool {
 
 /// Whether an exporter on this machine monitors ZFS pools.
 async fn has_pools() -> bool {
-    let page = async { Server::new("http://127.0.0.1:19134")?.text("/metrics").await }.await;
-    page.is_ok_and(|page| page.lines().any(|line| line == "gjallarhorn_role_active{role=\"zfs\"} 1"))
-}
-
-/// Whether the journal can be written, now or once the first start has made its folder.
-fn state(config: &Config) -> Result<String> {
-    let folder = &config.state_dir;
-    let there = folder.ancestors().find(|path| path.exists()).unwrap_or(Path::new("."));
-    if !there.is_dir() {
-        bail!("{} is not a folder; name another one with `state_dir` or --state-dir", there.display());
-    }
-    if !may_write(there) {
-        bail!(
-            "this user cannot write to {}; run this check as the router's user, or name another folder with `state_dir` or \
-             --state-dir",
-            there.display()
-        );
-    }
-    let how = if there == folder { "is writable" } else { "will be created at the first start" };
-    Ok(format!("{} {how}", folder.display()))
+    let exporter = Server::new("http://127.0.0.1:19134", "", &Access::default(), &Credentials::default());
+    let page = async { exporter?.page("/metrics").await }.await;
+    let is_active = |line: &[u8]| line == b"gjallarhorn_role_active{role=\"zfs\"} 1";
+    page.is_ok_and(|page| page.body.split(|byte| *byte == b'\n').any(is_active))
 }

@@ -1,0 +1,152 @@
+//! Mistakes in what Prometheus scrapes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
+
+use super::finding::{Finding, names, shown, time};
+use super::prometheus::{LONGEST_INTERVAL, Labels, Origin, Prometheus, Series, Target};
+use super::server::{address, host, seconds};
+
+/// The rules need these in the names of the jobs.
+const JOB: &str = "gjallarhorn-exporter";
+const ROUTER_JOB: &str = "gjallarhorn-router";
+
+/// Everything wrong with the targets.
+pub(super) fn judge(prometheus: &Prometheus) -> Vec<Finding> {
+    let mut findings = scraped(prometheus);
+    findings.extend(router(prometheus));
+    findings.extend(twice(prometheus));
+    findings.extend(instances(prometheus));
+    findings.extend(intervals(prometheus));
+    let new = ours(prometheus).filter(|target| target.health == "unknown").map(|target| &target.labels.origin.instance);
+    let new: BTreeSet<&String> = new.collect();
+    findings.extend((!new.is_empty()).then(|| Finding::not_checked(format!("not scraped yet: {}", names(new)))));
+    findings
+}
+
+/// The exporters and the router.
+fn ours(prometheus: &Prometheus) -> impl Iterator<Item = &Target> {
+    prometheus
+        .targets
+        .iter()
+        .filter(|target| [JOB, ROUTER_JOB].iter().any(|job| target.labels.origin.job.contains(job)))
+}
+
+/// Nobody is told when a router is down that is not scraped.
+fn router(prometheus: &Prometheus) -> Option<Finding> {
+    let routers: Vec<&Target> =
+        ours(prometheus).filter(|target| target.labels.origin.job.contains(ROUTER_JOB)).collect();
+    if routers.is_empty() {
+        let what = "no gjallarhorn-router is scraped, so nobody is told when it is down. Add this job to prometheus.yml, and reload it:";
+        return Some(Finding::new(what, format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193))));
+    }
+    let down = routers.iter().find(|target| target.health == "down")?;
+    let (url, error) = (shown(address(&down.scrape_url)), shown(&down.last_error));
+    Some(Finding::new(format!("it cannot scrape the router at {url}: {error}. Compare that with `listen`"), ""))
+}
+
+fn intervals(prometheus: &Prometheus) -> Vec<Finding> {
+    let jobs =
+        ours(prometheus).filter_map(|target| Some((&target.labels.origin.job, seconds(&target.scrape_interval)?)));
+    let slow: BTreeMap<&String, u64> = jobs.filter(|(_, interval)| *interval > LONGEST_INTERVAL).collect();
+    let finding = |(job, interval): (&String, u64)| {
+        let (job, interval) = (shown(job), time(interval));
+        let what =
+            format!("the job `{job}` is scraped only every {interval}, and the rules need it at least every 2 min:");
+        Finding::new(what, format!("- job_name: {job}\n  scrape_interval: 1m"))
+    };
+    slow.into_iter().map(finding).collect()
+}
+
+/// Exporters that are not scraped, do not answer, or are in a job that the rules do not know.
+fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    let wrong: BTreeSet<&str> = prometheus.roles.iter().map(|series| series.metric.origin.job.as_str()).collect();
+    for job in wrong.into_iter().filter(|job| !job.contains(JOB)) {
+        let job = shown(job);
+        let what =
+            format!("the job `{job}` scrapes an exporter, but nobody is told when that is down. Rename the job:");
+        findings.push(Finding::new(what, format!("- job_name: {JOB}-{job}")));
+    }
+    let ours: Vec<&Target> =
+        prometheus.targets.iter().filter(|target| target.labels.origin.job.contains(JOB)).collect();
+    if ours.is_empty() && prometheus.roles.is_empty() {
+        let what = "no gjallarhorn-exporter is scraped, so nothing is monitored. Add this job to prometheus.yml, and reload it:";
+        findings.push(Finding::new(what, format!("scrape_configs:\n{}", scrape_job(JOB, 19134))));
+    }
+    for target in ours.iter().filter(|target| target.health == "down") {
+        let (instance, error) = (shown(&target.labels.origin.instance), shown(&target.last_error));
+        let what = format!("the exporter of {instance} does not answer: {error}. See whether it runs, on its host:");
+        findings.push(Finding::new(what, "systemctl status gjallarhorn-exporter"));
+    }
+    findings
+}
+
+fn scrape_job(job: &str, port: u16) -> String {
+    format!("  - job_name: {job}\n    static_configs:\n      - targets: ['HOST:{port}']\n{RELABEL}")
+}
+
+/// Makes the host's name the `instance`.
+const RELABEL: &str = "    relabel_configs:
+      - source_labels: [__address__]
+        regex: '([^:]+):\\d+'
+        target_label: instance
+";
+
+/// The URL of each page that is scraped.
+fn urls(prometheus: &Prometheus) -> BTreeMap<&Origin, &str> {
+    prometheus.targets.iter().map(|target| (&target.labels.origin, target.scrape_url.as_str())).collect()
+}
+
+/// A role that is scraped twice: by two jobs at one URL, or for one host.
+fn twice(prometheus: &Prometheus) -> Vec<Finding> {
+    let urls = urls(prometheus);
+    let mut seen: BTreeMap<(&str, &str), &Origin> = BTreeMap::new();
+    let mut pairs = BTreeSet::new();
+    for Series { metric: Labels { origin, role, .. } } in &prometheus.roles {
+        for place in [Some(host(&origin.instance)), urls.get(origin).copied()].into_iter().flatten() {
+            let first = *seen.entry((role, place)).or_insert(origin);
+            if first != origin {
+                pairs.insert((first, origin));
+            }
+        }
+    }
+    let finding = |(one, other): (&Origin, &Origin)| {
+        let what = format!(
+            "the exporter of {} is scraped twice, so every alert comes twice. Remove one of these:",
+            shown(host(&one.instance))
+        );
+        let line = |origin: &Origin| format!("job `{}`, instance `{}`", shown(&origin.job), shown(&origin.instance));
+        Finding::new(what, format!("{}\n{}", line(one), line(other)))
+    };
+    pairs.into_iter().map(finding).collect()
+}
+
+/// Exporters whose `instance` is not the host's name.
+fn instances(prometheus: &Prometheus) -> Vec<Finding> {
+    let known: BTreeMap<&Origin, &str> =
+        prometheus.hosts.iter().map(|series| (&series.metric.origin, series.metric.hostname.as_str())).collect();
+    let ours: BTreeSet<&Origin> = prometheus.roles.iter().map(|series| &series.metric.origin).collect();
+    let (urls, mut findings) = (urls(prometheus), Vec::new());
+    for origin in ours {
+        let hostname = known.get(origin).copied().filter(|name| !name.is_empty());
+        let is_address = origin.instance.contains(':') || origin.instance.parse::<IpAddr>().is_ok();
+        let is_other = hostname.is_some_and(|name| !short(name).eq_ignore_ascii_case(short(host(&origin.instance))));
+        if is_address || is_other {
+            let (job, instance) = (shown(&origin.job), shown(&origin.instance));
+            let name = hostname.map_or_else(|| "HOST".to_owned(), shown);
+            let what = format!(
+                "`instance` is `{instance}` and not the name of the host, which is the first word on your phone. In the job `{job}`:"
+            );
+            let target = shown(urls.get(origin).map_or("HOST:19134", |url| address(url)));
+            let lines = format!("static_configs:\n  - targets: ['{target}']\n    labels: {{ instance: {name} }}");
+            findings.push(Finding::new(what, lines));
+        }
+    }
+    findings
+}
+
+/// The first part of a host's name.
+fn short(name: &str) -> &str {
+    name.split('.').next().unwrap_or(name)
+}

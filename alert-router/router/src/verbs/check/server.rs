@@ -1,0 +1,117 @@
+//! Asks Prometheus or Alertmanager, and reads what both have in common.
+
+use anyhow::{Context, Result, bail};
+use gjallarhorn_client::{ErrorKind, Response, Settings};
+use gjallarhorn_service::config::{Span, parse};
+use jiff::Timestamp;
+use serde::Deserialize as _;
+use serde::de::DeserializeOwned;
+use serde::de::value::{Error, StrDeserializer};
+
+use crate::api::Api;
+use crate::config::Access;
+use crate::secrets::Credentials;
+
+/// The largest answer: some thousand targets or rules.
+const LIMIT_BYTES: usize = 32 << 20;
+/// The largest configuration.
+const CONFIG_BYTES: usize = 1 << 20;
+/// The deepest one; see [`depth`].
+const CONFIG_DEPTH: usize = 500;
+
+/// A server with an API, at the URL that a person gave.
+#[derive(Clone, Debug)]
+pub(super) struct Server {
+    api: Api,
+    /// The section of the configuration with its password.
+    key: &'static str,
+}
+
+impl Server {
+    /// The server at `url`, with the settings of the section `key`.
+    pub(super) fn new(url: &str, key: &'static str, access: &Access, credentials: &Credentials) -> Result<Server> {
+        let limits = Settings { body_limit: LIMIT_BYTES, ..Settings::default() };
+        Ok(Server { api: Api::new(url, access, credentials, limits)?, key })
+    }
+
+    /// Reads JSON from a path of the API.
+    pub(super) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
+        let answer = serde_json::from_slice(&self.page(path).await?.body);
+        answer
+            .ok()
+            .with_context(|| format!("{} does not answer as expected. Is this the right server?", self.url(path)))
+    }
+
+    /// Reads a page.
+    pub(super) async fn page(&self, path: &str) -> Result<Response> {
+        let (url, key) = (self.url(path), self.key);
+        let response = match self.api.get(path).await {
+            Err(error) if error.kind == ErrorKind::Tls => bail!("{error} (`{key}.extra_root_file`)"),
+            response => response?,
+        };
+        match response.status {
+            200 => Ok(response),
+            status @ (401 | 403) => {
+                bail!(
+                    "{url} answers with status {status}. Set or correct `{key}.basic_auth` or `{key}.bearer_token_file`"
+                )
+            }
+            503 => bail!("{url} answers with status 503. If it is still starting, run this check again later"),
+            status => bail!("{url} answers with status {status}. Is this the right server, with its scheme and path?"),
+        }
+    }
+
+    fn url(&self, path: &str) -> String {
+        format!("{}{}", self.api.url(), path.split('?').next().unwrap_or(path))
+    }
+}
+
+/// The time by the server's clock.
+pub(super) fn date(response: &Response) -> Option<Timestamp> {
+    jiff::fmt::rfc2822::DateTimeParser::new().parse_timestamp(response.header("date")?).ok()
+}
+
+/// Reads the configuration that a server shows.
+pub(super) fn configuration<T: DeserializeOwned>(text: &str) -> Result<T> {
+    if text.len() > CONFIG_BYTES || depth(text) > CONFIG_DEPTH {
+        bail!("its configuration is too large");
+    }
+    Ok(parse("its configuration", text)?)
+}
+
+/// The most brackets that are open at the same time. The parser needs a time that grows with the square of this.
+fn depth(text: &str) -> usize {
+    let (mut open, mut deepest) = (0_usize, 0);
+    for byte in text.bytes() {
+        match byte {
+            b'[' | b'{' => open += 1,
+            b']' | b'}' => open = open.saturating_sub(1),
+            _ => {}
+        }
+        deepest = deepest.max(open);
+    }
+    deepest
+}
+
+/// The whole seconds of a time as both servers write it: `1m30s`, `500ms`.
+pub(super) fn seconds(text: &str) -> Option<u64> {
+    let whole = match text.strip_suffix("ms").map(|rest| rest.trim_end_matches(|letter: char| letter.is_ascii_digit()))
+    {
+        Some("") => "0s",
+        whole => whole.unwrap_or(text),
+    };
+    Span::<0, { u32::MAX as u64 }>::deserialize(StrDeserializer::<Error>::new(whole))
+        .ok()
+        .map(|span| span.get().as_secs())
+}
+
+/// `HOST:PORT` of a URL, without a user.
+pub(super) fn address(url: &str) -> &str {
+    let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
+    rest.split(['/', '?']).next().and_then(|authority| authority.rsplit('@').next()).unwrap_or_default()
+}
+
+/// The part of `HOST:PORT` before the port.
+pub(super) fn host(address: &str) -> &str {
+    address.rsplit_once(':').map_or(address, |(host, _)| host)
+}

@@ -1,0 +1,81 @@
+//! The essential alerts of this release, from its rule files.
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use gjallarhorn_engine::Labels;
+use gjallarhorn_service::config::parse;
+use include_dir::{Dir, include_dir};
+use serde::Deserialize;
+
+/// The alert that always fires.
+pub(super) const WATCHDOG: &str = "Watchdog";
+
+static RULES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/essential");
+
+/// All of them. An alert with two severities is there twice.
+pub(super) static ALERTS: LazyLock<Vec<Alert>> = LazyLock::new(|| RULES.files().filter_map(alerts).flatten().collect());
+
+/// One alerting rule.
+#[derive(Clone, Debug)]
+pub(super) struct Alert {
+    pub(super) name: String,
+    pub(super) file: String,
+    /// The labels that its rule sets, with `alertname`. An empty one is removed by Prometheus.
+    pub(super) labels: Labels,
+    pub(super) has_evidence: bool,
+    /// Whether recording rules work for it.
+    pub(super) has_records: bool,
+}
+
+#[derive(Deserialize)]
+struct File {
+    groups: Vec<Group>,
+}
+
+#[derive(Deserialize)]
+struct Group {
+    rules: Vec<Rule>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Rule {
+    alert: Option<String>,
+    labels: Labels,
+    annotations: Labels,
+}
+
+fn alerts(file: &include_dir::File<'_>) -> Option<Vec<Alert>> {
+    let path = file.path().display().to_string();
+    let groups = parse::<File>(&path, file.contents_utf8()?).ok()?.groups;
+    let rules: Vec<Rule> = groups.into_iter().flat_map(|group| group.rules).collect();
+    let alert = |rule: &Rule| {
+        let name = rule.alert.clone()?;
+        let mut labels = rule.labels.clone();
+        labels.retain(|_, value| !value.contains("{{"));
+        labels.insert("alertname".into(), name.clone());
+        let has_records = rules.iter().any(|rule| rule.alert.is_none() && rule.labels.get("alertname") == Some(&name));
+        Some(Alert { name, file: path.clone(), labels, has_evidence: has_evidence(&rule.annotations), has_records })
+    };
+    Some(rules.iter().filter_map(alert).collect())
+}
+
+/// The labels that these alerts may get from their series: those that their texts use.
+pub(super) fn data_labels() -> BTreeSet<String> {
+    let texts = RULES.files().filter_map(include_dir::File::contents_utf8);
+    let used = texts.flat_map(|text| text.split("$labels.").skip(1));
+    let names =
+        used.filter_map(|rest| rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next());
+    names.chain(["job", "instance"]).map(str::to_owned).collect()
+}
+
+pub(super) fn has_evidence(annotations: &Labels) -> bool {
+    annotations.contains_key("evidence")
+}
+
+/// Whether a rule or an alert is of any release of this project, and not only has the same name.
+pub(super) fn is_ours(name: &str, annotations: &Labels) -> bool {
+    has_evidence(annotations)
+        || annotations.get("runbook_url").is_some_and(|url| url.contains(&format!("runbooks/{name}")))
+}
