@@ -114,6 +114,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     ] {
         assert!(screen.contains(part), "{part} in\n{screen}");
     }
+    assert!(screen.contains("job_name: gjallarhorn-router"), "{screen}");
     for secret in [&discord.token(), "planted-", etc.read("token")?.trim()] {
         assert!(!screen.contains(secret), "{secret} in\n{screen}");
     }

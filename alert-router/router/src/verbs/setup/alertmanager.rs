@@ -26,9 +26,21 @@ pub(super) fn instructions(config: &Config) -> String {
         "\nNow connect Alertmanager:\n\n{give}\n\n   \
          `prometheus` is the group that Alertmanager runs as on Debian and Ubuntu.\n\n\
          2. Put this into alertmanager.yml (Debian: /etc/prometheus/alertmanager.yml), and reload Alertmanager:\n\n{}\n\
-         3. See whether every alert will arrive:\n\n   \
+         3. Add this job to `scrape_configs` in prometheus.yml, and reload Prometheus:\n\n{}\n\
+         4. See whether every alert will arrive:\n\n   \
          sudo gjallarhorn-router check{servers}\n",
-        receiver(config)
+        receiver(config),
+        scrape_job(config)
+    )
+}
+
+/// The job with which Prometheus watches the router. Messages name the host by the label `instance`.
+fn scrape_job(config: &Config) -> String {
+    let address = url(config).replace("http://", "");
+    let host =
+        nix::unistd::gethostname().ok().and_then(|name| name.into_string().ok()).unwrap_or_else(|| "router".into());
+    format!(
+        "  - job_name: gjallarhorn-router\n    static_configs:\n      - targets: ['{address}']\n        labels: {{instance: '{host}'}}\n"
     )
 }
 
