@@ -16,6 +16,8 @@ use tempfile::TempDir;
 mod guards;
 #[path = "serve/refused.rs"]
 mod refused;
+#[path = "serve/unknown.rs"]
+mod unknown;
 
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30);
 /// Between two looks.

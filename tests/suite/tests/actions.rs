@@ -106,9 +106,11 @@ fn a_person_holds_the_messages_about_a_host_with_a_button() -> Result<()> {
     ensure!(http::get(&router.url("/wall"))?.text().contains("No messages about odin until "));
     ensure!(router.post(webhook().to_string().as_bytes())?.status == 200);
     ensure!(http::get(&router.url("/wall"))?.text().contains(", maintenance until "));
-    ensure!(discord.messages().is_empty(), "{:#?}", discord.messages());
+    let is_alert = |message: &Message| message.content().contains("DEGRADED");
+    discord.wait_for_message("the notice", DEFAULT_TIMEOUT, |message| message.content().contains("maintenance"))?;
+    ensure!(!discord.messages().iter().any(is_alert), "{:#?}", discord.messages());
     ensure!(http::post(&link("End now")?, &[], form.as_bytes())?.status == 303 && !is_held()?);
-    discord.wait_for_message("the alert", DEFAULT_TIMEOUT, |message| message.content().contains("odin"))?;
+    discord.wait_for_message("the alert", DEFAULT_TIMEOUT, is_alert)?;
     Ok(())
 }
 
@@ -135,4 +137,34 @@ pub(crate) fn links(message: &Message) -> Vec<String> {
     let text = text(message);
     let urls = text.split("http://router.lan").skip(1).filter_map(|rest| rest.split(['"', '\\', ')', ' ']).next());
     urls.map(|path| format!("http://router.lan{path}")).collect()
+}
+
+#[test]
+fn a_person_closes_an_unknown_alert_with_the_link_of_its_message() -> Result<()> {
+    let discord = Peer::start(Limits::documented())?;
+    let further = "external_url: http://router.lan\nlogin: true\n".to_owned();
+    let mut router = Router::prepare(&Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(&discord))?;
+    router.start()?;
+    let send = |evidence: &str| {
+        let mut webhook = webhook();
+        webhook["alerts"][0]["annotations"]["evidence"] = format!("{evidence} PoolDegraded/critical/odin/tank").into();
+        router.post(webhook.to_string().as_bytes())
+    };
+    let close = |message: &Message| links(message).into_iter().find(|url| url.contains("/act/close/"));
+    send("fault 1796090400 1796090400")?;
+    let firing =
+        discord.wait_for_message("the alert", DEFAULT_TIMEOUT, |message| message.content().contains("odin"))?;
+    ensure!(close(&firing).is_none());
+    send("no_data 1796091000 1796090400")?;
+    let link = until("the link", DEFAULT_TIMEOUT, || discord.messages().iter().find_map(close))?;
+    let link = link.replace("http://router.lan", &router.url(""));
+
+    send("fault 1796091100 1796091100")?;
+    ensure!(http::post(&link, &[], b"")?.status == 409, "a fault that is seen was closed");
+    send("no_data 1796092000 1796091100")?;
+    ensure!(http::get(&link)?.text().contains("removed on purpose"));
+    ensure!(http::post(&link, &[], b"")?.text().contains("Closed as removed"));
+    discord.wait_for_message("the end", DEFAULT_TIMEOUT, |message| message.content().contains("removed"))?;
+    ensure!(discord.messages().iter().all(|message| !message.content().contains('✅')));
+    Ok(())
 }

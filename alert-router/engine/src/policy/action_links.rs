@@ -13,17 +13,22 @@ pub enum Action {
     Acknowledge,
     /// Silence the alerts in Alertmanager.
     Silence,
+    /// Close the unknown alerts, because what they are about was removed.
+    Close,
 }
 
 impl Action {
-    /// Both.
+    /// Those for a fault that is seen.
     pub const ALL: [Action; 2] = [Action::Acknowledge, Action::Silence];
+    /// With the one for unknown alerts, which comes first because ntfy shows only three links.
+    pub const WITH_CLOSE: [Action; 3] = [Action::Close, Action::Acknowledge, Action::Silence];
 
     /// Its word in a URL.
     pub const fn word(self) -> &'static str {
         match self {
             Action::Acknowledge => "ack",
             Action::Silence => "silence",
+            Action::Close => "close",
         }
     }
 
@@ -32,6 +37,7 @@ impl Action {
         match self {
             Action::Acknowledge => "I'm on it",
             Action::Silence => "Silence 4 h",
+            Action::Close => "Removed?",
         }
     }
 }

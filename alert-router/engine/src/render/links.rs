@@ -36,7 +36,7 @@ pub(super) fn for_alert(
     let dashboard = annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
     let silence = match &*alert.silence_url {
         // A resolved alert needs no silence.
-        _ if !group.open || actions.len() == Action::ALL.len() => String::new(),
+        _ if !group.open || actions.iter().any(|link| link.label == Action::Silence.label()) => String::new(),
         "" => silence_url(group, alert),
         given => given.to_owned(),
     };
@@ -53,7 +53,11 @@ fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> 
     let Some(links) = policy.action_links.as_ref().filter(|_| group.open && group.source != OWN_SOURCE) else {
         return Vec::new();
     };
-    let possible = Action::ALL.into_iter().filter(|action| links.can_silence || *action != Action::Silence);
+    let possible = Action::WITH_CLOSE.into_iter().filter(|action| match action {
+        Action::Acknowledge => true,
+        Action::Silence => links.can_silence,
+        Action::Close => group.unknown().next().is_some(),
+    });
     let url = |action| links.link(action, id, group.episode, at.after(VALID));
     possible.filter_map(|action: Action| link(action.label(), &url(action))).collect()
 }

@@ -114,6 +114,8 @@ pub struct FiringGroup {
     pub unknown_alerts: usize,
     /// The group under which it is listed: the one that inhibits all its alerts, or says why it is unknown.
     pub cause: Option<GroupId>,
+    /// Other alerts inhibit all of its alerts.
+    pub inhibited: bool,
 }
 
 /// The groups that fire, the most severe first, then the oldest.
@@ -139,6 +141,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 unknown_since: group.unknown_since(),
                 unknown_alerts: group.unknown().count(),
                 cause: cause(state, &causes, id).cloned(),
+                inhibited: group.is_inhibited(),
             }
         })
         .collect();

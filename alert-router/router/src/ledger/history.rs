@@ -16,7 +16,8 @@ const MESSAGES: i64 = 10;
 /// How many of the most frequent alerts are listed.
 const FREQUENT: i64 = 10;
 /// The decisions that say whether an episode goes on.
-const TURNS: &str = "('Fired', 'Refired', 'Closed', 'Forgotten')";
+const TURNS: &str =
+    "('Fired', 'Refired', 'Unknown', 'KnownAgain', 'Removed', 'NoLongerReported', 'Closed', 'Forgotten')";
 
 /// The time from the first firing alert of a group until none fires.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,6 +34,25 @@ pub struct Episode {
     pub alerts: BTreeSet<String>,
     /// What was sent about it, without edits, which make no sound.
     pub messages: Vec<Message>,
+    /// Whether it goes on, or how it ended.
+    pub standing: Standing,
+    /// When it became unknown and known again, the newest first.
+    pub gaps: Vec<Message>,
+}
+
+/// Whether an episode goes on, or how it ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Standing {
+    /// Its fault is seen.
+    Firing,
+    /// It goes on without data.
+    Unknown,
+    /// Its sender has reported the end of the fault.
+    Over,
+    /// The thing is gone, or a person has said so.
+    Removed,
+    /// It ended without any news of the fault.
+    NoLongerReported,
 }
 
 /// A message that was sent, or an attempt to send one.
@@ -72,10 +92,13 @@ pub fn episodes(directory: &Path, before: i64, most: usize) -> Result<Vec<Episod
         let alerts = alerts(&connection, seq)?;
         // Older versions did not write what began.
         let text = reason.split_once(" begins: ").map(|(_, text)| text.to_owned());
+        let (standing, since_ms) = standing(&connection, &group, seq, next)?;
         Ok(Episode {
             seq,
             at_ms,
-            ended_ms: end(&connection, &group, seq, next)?,
+            ended_ms: (!matches!(standing, Standing::Firing | Standing::Unknown)).then_some(since_ms),
+            standing,
+            gaps: gaps(&connection, &group, seq, next)?,
             text: text.unwrap_or_else(|| alerts.iter().cloned().collect::<Vec<_>>().join(", ")),
             alerts,
             messages: messages(&connection, &group, seq, next)?,
@@ -90,15 +113,36 @@ fn next(connection: &Connection, group: &str, seq: i64) -> rusqlite::Result<i64>
     connection.prepare_cached(sql)?.query_row((group, seq, i64::MAX), |row| row.get(0))
 }
 
-fn end(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<Option<i64>> {
+/// How the episode stands, and since when.
+fn standing(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<(Standing, i64)> {
     let sql = format!(
-        "SELECT at_ms, what IN ('Closed', 'Forgotten') FROM decision
-         WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN {TURNS} ORDER BY seq DESC, n DESC LIMIT 1"
+        "SELECT what, at_ms FROM decision
+         WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN {TURNS} ORDER BY seq DESC, n DESC LIMIT 2"
     );
-    let row = |row: &Row<'_>| Ok(row.get::<_, bool>(1)?.then_some(row.get(0)?));
-    let found: Vec<Option<i64>> =
+    let row = |row: &Row<'_>| Ok((row.get(0)?, row.get(1)?));
+    let last: Vec<(String, i64)> =
         connection.prepare_cached(&sql)?.query_map((group, seq, next), row)?.collect::<Result<_, _>>()?;
-    Ok(found.into_iter().flatten().next())
+    let standing = match last.iter().map(|(what, _)| what.as_str()).collect::<Vec<_>>()[..] {
+        ["Closed", "Removed"] => Standing::Removed,
+        ["Closed", "NoLongerReported"] | ["Forgotten", ..] => Standing::NoLongerReported,
+        ["Closed", ..] => Standing::Over,
+        ["Unknown", ..] => Standing::Unknown,
+        _ => Standing::Firing,
+    };
+    Ok((standing, last.first().map_or(0, |(_, at_ms)| *at_ms)))
+}
+
+/// When its data stayed away, and when it came back.
+fn gaps(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<Vec<Message>> {
+    let sql = format!(
+        "SELECT at_ms, what = 'Unknown' FROM decision
+         WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN ('Unknown', 'KnownAgain') ORDER BY seq DESC, n DESC LIMIT {MESSAGES}"
+    );
+    let row = |row: &Row<'_>| {
+        let text = if row.get(1)? { "no data, so it is unknown" } else { "data is back" };
+        Ok(Message { at_ms: row.get(0)?, text: text.into() })
+    };
+    connection.prepare_cached(&sql)?.query_map((group, seq, next), row)?.collect()
 }
 
 fn alerts(connection: &Connection, seq: i64) -> rusqlite::Result<BTreeSet<String>> {
@@ -143,10 +187,35 @@ pub fn frequent(directory: &Path, since_ms: i64) -> Result<Vec<Frequent>, Ledger
 }
 
 impl Episode {
-    /// `15 min`, or that it goes on.
+    /// `15 min`, or that it goes on. An end that is no recovery is named.
     #[must_use]
     pub fn duration(&self) -> String {
-        self.ended_ms.map_or_else(|| "still firing".into(), |ended| span(ended.saturating_sub(self.at_ms)))
+        let lasted = self.ended_ms.map(|ended| span(ended.saturating_sub(self.at_ms))).unwrap_or_default();
+        match self.standing {
+            Standing::Firing if self.is_maintenance() => "goes on".into(),
+            Standing::Firing => "still firing".into(),
+            Standing::Unknown => {
+                format!("no data, unknown since {}", time(self.gaps.first().map_or(self.at_ms, |gap| gap.at_ms)))
+            }
+            Standing::Over => lasted,
+            Standing::Removed => format!("removed after {lasted}"),
+            Standing::NoLongerReported => format!("no longer reported after {lasted}"),
+        }
+    }
+
+    /// Whether it is the announcement of a maintenance.
+    #[must_use]
+    pub fn is_maintenance(&self) -> bool {
+        // The router's own alerts come with no webhook, so the ledger has no name of them.
+        self.alerts.is_empty() && self.text.contains(": maintenance until ")
+    }
+
+    /// Its messages and gaps, the oldest first.
+    #[must_use]
+    pub fn timeline(&self) -> Vec<&Message> {
+        let mut all: Vec<&Message> = self.gaps.iter().rev().chain(&self.messages).collect();
+        all.sort_by_key(|message| message.at_ms);
+        all
     }
 }
 
@@ -156,7 +225,7 @@ pub fn text(episodes: &[Episode], frequent: &[Frequent]) -> String {
     let mut text = String::new();
     for episode in episodes.iter().rev() {
         let _ = writeln!(text, "{}  {}, {}", time(episode.at_ms), episode.text, episode.duration());
-        for message in &episode.messages {
+        for message in episode.timeline() {
             let _ = writeln!(text, "{}    {}", time(message.at_ms), message.text);
         }
     }

@@ -1,4 +1,4 @@
-//! The pages behind the links "I'm on it" and "Silence 4 h" in a message. The links are [`signed`].
+//! The pages behind the links "I'm on it", "Silence 4 h" and "Removed?" in a message. The links are [`signed`].
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,7 +8,7 @@ use gjallarhorn_engine::{Action, ActionLinks, Event, FiringGroup, GroupId, Suppr
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::signed::{self, Key};
-use super::{ago, escape};
+use super::{ago, close, escape};
 use crate::alertmanagers::Alertmanagers;
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
@@ -40,7 +40,7 @@ pub fn without_signatures(html: &str) -> String {
             parts.map(|part| part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '/'));
         std::iter::once(first).chain(rest).collect::<Vec<_>>().join(EXAMPLE)
     };
-    Action::ALL.into_iter().fold(html.to_owned(), unsigned)
+    Action::WITH_CLOSE.into_iter().fold(html.to_owned(), unsigned)
 }
 
 /// What the pages need.
@@ -78,8 +78,10 @@ impl Actions {
     fn page(&self, request: &Request) -> Answer {
         match self.group(&request.head) {
             Ok((wish, group)) => {
-                let form = format!("<form method=\"post\"><button>{}</button></form>", wish.action.label());
+                let label = if wish.action == Action::Close { close::BUTTON } else { wish.action.label() };
+                let form = format!("<form method=\"post\"><button>{label}</button></form>");
                 let effect = match wish.action {
+                    Action::Close => &close::effect(&group),
                     Action::Acknowledge => {
                         "The message will show that somebody is on it. There are no reminders for a day."
                     }
@@ -103,6 +105,10 @@ impl Actions {
                 self.submit(event, answer(200, "Noted", "<h1>Noted. There are no reminders for a day</h1>")).await
             }
             Action::Silence => self.silence(&group).await,
+            Action::Close => {
+                self.submit(Event::Removed { group: wish.group }, answer(200, "Closed", "<h1>Closed as removed</h1>"))
+                    .await
+            }
         }
     }
 
@@ -165,15 +171,19 @@ impl Actions {
         };
         let groups = self.shared.engine().firing_groups();
         let group = groups.into_iter().find(|group| group.id == wish.group && group.episode == wish.episode);
-        let over = || answer(200, "Over", "<h1>This is over</h1><p>There is nothing to do.</p>");
-        Ok((wish, group.ok_or_else(over)?))
+        let over = || answer(200, "Over", "<h1>This alert is closed</h1><p>Its message and the history say why.</p>");
+        let group = group.ok_or_else(over)?;
+        if wish.action == Action::Close && group.unknown_alerts == 0 {
+            return Err(answer(409, "Nothing to close", close::NOTHING));
+        }
+        Ok((wish, group))
     }
 
     /// What a path asks for: `/act/ACTION/GROUP/EPISODE/…`.
     fn parse(&self, path: &str) -> Option<Wish> {
         let parts = self.key.parts(path.strip_prefix(PATH)?, self.shared.clock.now())?;
         let [action, group, episode] = parts[..] else { return None };
-        let action = Action::ALL.into_iter().find(|known| known.word() == action)?;
+        let action = Action::WITH_CLOSE.into_iter().find(|known| known.word() == action)?;
         Some(Wish { action, group: GroupId(group.to_owned()), episode: episode.parse().ok()? })
     }
 }

@@ -7,7 +7,7 @@ use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::http::Head;
 
 use super::{escape, frame, runbooks};
-use crate::ledger::history::{Episode, Frequent, episodes, frequent};
+use crate::ledger::history::{Episode, Frequent, Standing, episodes, frequent};
 use crate::ledger::{LedgerError, formatted};
 
 const PATH: &str = "/history";
@@ -49,12 +49,19 @@ fn line(episode: &Episode) -> String {
     let message = |message: &crate::ledger::history::Message| {
         format!("<li>{} {}</li>", time(message.at_ms), escape(&message.text))
     };
-    let messages: String = episode.messages.iter().map(message).collect();
-    let messages = if messages.is_empty() { "<li>No message was sent.</li>".into() } else { messages };
+    let mut messages: String = episode.timeline().into_iter().map(message).collect();
+    messages.extend(episode.messages.is_empty().then_some("<li>No message was sent.</li>"));
+    let (mark, class) = match episode.standing {
+        _ if episode.is_maintenance() => ("🔧", "soft"),
+        Standing::Firing => ("🔔", "bad"),
+        Standing::Unknown => ("❔", "unknown"),
+        Standing::Over => ("✅", "good"),
+        Standing::Removed | Standing::NoLongerReported => ("⚪", "soft"),
+    };
     let names: Vec<String> = episode.alerts.iter().map(|name| rule(name)).collect();
     let names = if names.is_empty() { String::new() } else { format!("<p class=\"soft\">{}</p>", names.join(", ")) };
     format!(
-        "<li><details><summary>{} {} <small>{}</small></summary><ul>{messages}</ul>{names}</details>",
+        "<li><details><summary>{mark} {} {} <small class=\"{class}\">{}</small></summary><ul>{messages}</ul>{names}</details>",
         time(episode.at_ms),
         escape(&episode.text),
         episode.duration(),
@@ -93,6 +100,8 @@ mod tests {
             seq,
             at_ms: 1_790_000_000_000 + seq * 60_000,
             ended_ms: Some(1_790_000_900_000 + seq * 60_000),
+            standing: Standing::Over,
+            gaps: Vec::new(),
             text: text.into(),
             alerts: ["NodeSwapOn".into(), "<b>".into()].into(),
             messages: vec![Message { at_ms: 1_790_000_060_000, text: "phone: new message".into() }],
@@ -103,7 +112,7 @@ mod tests {
     fn a_page_is_bounded_and_leads_to_the_next() {
         let many: Vec<Episode> = (0..=30).rev().map(|seq| episode(seq, "odin: <script>")).collect();
         let page = render(&many, &[Frequent { name: "NodeSwapOn".into(), count: 41 }]);
-        assert_eq!(page.matches("odin: &lt;script&gt; <small>15 min</small>").count(), SHOWN);
+        assert_eq!(page.matches("odin: &lt;script&gt; <small class=\"good\">15 min</small>").count(), SHOWN);
         assert!(page.contains("<a href=\"/history?before=1\">Older</a>") && !page.contains("<script"));
         assert!(page.contains("<li>41 times <a href=\"/runbooks/NodeSwapOn\">NodeSwapOn</a></li>"));
         assert!(!render(&many[..SHOWN], &[]).contains("Older"));

@@ -4,11 +4,14 @@
 
 pub mod access;
 pub mod actions;
+pub mod close;
 pub mod history;
 pub mod hosts;
 pub mod login;
 pub mod maintenance;
+pub mod problems;
 pub mod runbooks;
+mod senders;
 pub mod signed;
 pub mod status;
 pub mod wall;

@@ -1,16 +1,13 @@
 //! The page `/`: the alerts that fire, and whether notifications are delivered.
 
-use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::time::Duration;
 
-use gjallarhorn_engine::{FiringGroup, Severity, TargetName, TargetStatus, Timestamp};
+use gjallarhorn_engine::{FiringGroup, TargetName, TargetStatus, Timestamp};
 use gjallarhorn_service::http::Head;
 
-use super::wall::view::{commands, facts_about};
-use super::{AGAIN, ago, escape, frame};
-use crate::endpoint::arrivals::Refused;
-use crate::endpoint::refusals;
+use super::problems::Problem;
+use super::wall::cards::{commands, facts_about};
+use super::{AGAIN, ago, close, escape, frame, senders};
 use crate::ledger::formatted;
 use crate::serve::metrics_page;
 use crate::shared::Shared;
@@ -23,12 +20,15 @@ const SHOWN: usize = 20;
 pub fn page(shared: &Shared, _head: &Head) -> String {
     let mut body = String::new();
     let problems = problems(shared);
-    // An info is no trouble: it never rings either.
-    let mut troubles = shared.engine().firing_groups();
-    troubles.retain(|trouble| trouble.severity > Severity::Info);
-    let title = title(troubles.len(), problems.len());
-    let well = troubles.is_empty() && problems.is_empty();
-    let _ = write!(body, "<h1 class=\"{}\">{title}</h1>", if well { "good" } else { "bad" });
+    let groups = shared.engine().firing_groups();
+    let troubles = super::problems::problems(groups);
+    let title = title(&troubles, problems.len());
+    let class = match (troubles.as_slice(), problems.as_slice()) {
+        ([], []) => "good",
+        (_, []) if troubles.iter().all(Problem::is_unknown) => "unknown",
+        _ => "bad",
+    };
+    let _ = write!(body, "<h1 class=\"{class}\">{title}</h1>");
     for problem in &problems {
         let _ = write!(body, "<p>{}</p>", escape(problem));
     }
@@ -38,26 +38,43 @@ pub fn page(shared: &Shared, _head: &Head) -> String {
         let _ = write!(body, "<p class=\"note\">{}</p>", commands(warning));
     }
     body.push_str(&targets(shared));
-    body.push_str(&senders(shared));
+    body.push_str(&senders::table(shared));
     body.push_str(&journal(shared));
     frame(&title, "/", AGAIN, &body)
 }
 
 /// The title. That the router works does not mean that the cluster does.
-fn title(troubles: usize, problems: usize) -> String {
-    match (troubles, problems) {
-        (0, 0) => "Nothing is wrong, and messages get through".into(),
-        (0, _) => "Alerts may be missing".into(),
-        (1, _) => "One thing is wrong".into(),
-        (many, _) => format!("{many} things are wrong"),
+fn title(troubles: &[Problem], problems: usize) -> String {
+    let unknown = troubles.iter().filter(|trouble| trouble.is_unknown()).count();
+    let things = |count: usize| if count == 1 { "One thing is".to_owned() } else { format!("{count} things are") };
+    match (troubles.len() - unknown, unknown) {
+        (0, 0) if problems == 0 => "Nothing is wrong, and messages get through".into(),
+        (0, 0) => "Alerts may be missing".into(),
+        (0, _) => format!("{} unknown", things(unknown)),
+        (wrong, 0) => format!("{} wrong", things(wrong)),
+        (wrong, _) => format!("{} wrong, {unknown} unknown", things(wrong)),
     }
 }
 
-fn list(troubles: &[FiringGroup], now: Timestamp) -> String {
-    let line = |trouble: &FiringGroup| {
-        format!("<li>{} <small>for {}</small>", escape(&trouble.line), facts_about(trouble, now))
+fn list(troubles: &[Problem], now: Timestamp) -> String {
+    let line = |group: &FiringGroup| {
+        let button =
+            close::path(group).map(|path| format!(" <a class=\"act\" href=\"{}\">Removed?</a>", escape(&path)));
+        format!(
+            "<li>{} <small>for {}</small>{}",
+            escape(&group.line),
+            facts_about(group, now),
+            button.unwrap_or_default()
+        )
     };
-    let lines: String = troubles.iter().take(SHOWN).map(line).collect();
+    let problem = |trouble: &Problem| {
+        let (listed, more) = trouble.listed();
+        let mut also: String = listed.iter().map(line).collect();
+        also.extend((more > 0).then(|| format!("<li>and {more} more")));
+        let also = if also.is_empty() { also } else { format!("<ul aria-label=\"Consequences\">{also}</ul>") };
+        line(&trouble.cause) + &also
+    };
+    let lines: String = troubles.iter().take(SHOWN).map(problem).collect();
     match troubles.len() {
         0 => String::new(),
         many if many > SHOWN => format!("<ul class=\"wrong\">{lines}<li>and {} more</ul>", many - SHOWN),
@@ -82,35 +99,8 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
             ));
         }
     }
-    problems.extend(sender_problems(shared));
+    problems.extend(senders::problems(shared));
     problems
-}
-
-fn sender_problems(shared: &Shared) -> Vec<String> {
-    let (now, report, senders) = (shared.clock.now(), shared.arrived(), shared.senders());
-    let refused = |(name, refused): (&str, Refused)| {
-        format!(
-            "The token of {name} ({}) is refused, so its alerts do not arrive. Give it the router's token.",
-            refused.peer
-        )
-    };
-    let mut problems: Vec<String> = refusals::shown(&report).into_iter().map(refused).collect();
-    for (name, status) in senders.iter().filter(|(_, status)| status.silent) {
-        problems.push(format!(
-            "No webhook from {name} for {}. Alerts may be missing.",
-            ago(now.since(status.last_webhook_at))
-        ));
-    }
-    if problems.is_empty() && senders.iter().all(|(name, _)| !has_sent(shared, name)) {
-        problems.push("No webhook has arrived from Alertmanager yet.".into());
-    }
-    problems
-}
-
-/// Whether a sender has ever sent a webhook. The engine also lists one that is only expected.
-fn has_sent(shared: &Shared, name: &str) -> bool {
-    let engine = shared.engine();
-    !engine.receivers(name).is_empty() || !engine.policy().silent_after.contains_key(name)
 }
 
 /// The hosts that a person works on, and the button to begin or end it.
@@ -137,6 +127,7 @@ fn targets(shared: &Shared) -> String {
 fn target(name: &TargetName, status: &TargetStatus, now: Timestamp) -> String {
     let state = match (status.stopped, status.consecutive_failures) {
         (true, _) => "<span class=\"bad\">stopped</span>".to_owned(),
+        (false, 0) if status.last_delivery_at.is_none() => "<span class=\"soft\">not tried yet</span>".to_owned(),
         (false, 0) => "<span class=\"good\">takes messages</span>".to_owned(),
         (false, failures) => format!("<span class=\"bad\">{failures} failures</span>"),
     };
@@ -151,43 +142,11 @@ fn target(name: &TargetName, status: &TargetStatus, now: Timestamp) -> String {
     )
 }
 
-fn senders(shared: &Shared) -> String {
-    let (now, report) = (shared.clock.now(), shared.arrived());
-    let mut states = BTreeMap::new();
-    for (name, status) in shared.senders() {
-        let last = format!("{} ago", ago(now.since(status.last_webhook_at)));
-        let state = match (has_sent(shared, &name), status.silent) {
-            (false, _) => ("bad", "never".to_owned()),
-            (true, true) => ("bad", last),
-            (true, false) => ("good", last),
-        };
-        states.insert(name, state);
-    }
-    for (name, refused) in refusals::shown(&report) {
-        let words =
-            format!("refused {} ago, {} in a row", ago(Duration::from_secs(refused.age_seconds)), refused.count);
-        states.insert(name.to_owned(), ("bad", words));
-    }
-    let row = |(name, (class, words)): (&String, &(&str, String))| {
-        format!(
-            "<tr><th scope=\"row\">{}</th><td data-name=\"Last webhook\" class=\"{class}\">{words}</td></tr>",
-            escape(name)
-        )
-    };
-    let rows: String = states.iter().map(row).collect();
-    if rows.is_empty() {
-        return "<h2>Senders</h2><p class=\"empty\">No webhook has arrived yet. Point Alertmanager's webhook at \
-                <code>/v1/alertmanager</code>.</p>"
-            .into();
-    }
-    format!("<h2>Senders</h2><table><thead><tr><th>Name<th>Last webhook</tr></thead><tbody>{rows}</tbody></table>")
-}
-
 fn journal(shared: &Shared) -> String {
     let state = shared.journal();
     let size = state.bytes.map_or_else(String::new, |bytes| format!(", {} MiB", bytes >> 20));
     let words = match state.failing {
-        None => format!("<span class=\"good\">is written</span>{size}"),
+        None => format!("<span class=\"good\">can be written</span>{size}"),
         Some(reason) => format!("<span class=\"bad\">cannot be written: {}</span>", escape(&reason)),
     };
     format!("<h2>Journal</h2><p>{words}</p>")

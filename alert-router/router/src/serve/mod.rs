@@ -139,6 +139,7 @@ fn with_controls(mut site: Site, controls: &Arc<Controls>, alertmanagers: Option
     let Controls { access, shared, events, .. } = &**controls;
     let mut routes = vec![endpoint::maintenance::guarded(controls)];
     routes.extend(Login::routes(access));
+    routes.extend(pages::close::routes(controls));
     if let Some(key) = access.key.clone() {
         routes.extend(Actions { key, shared: shared.clone(), events: events.clone(), alertmanagers }.routes());
         routes.extend(pages::maintenance::routes(controls));

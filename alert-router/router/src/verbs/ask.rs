@@ -7,6 +7,7 @@ use gjallarhorn_service::runtime;
 
 use super::cli::Options;
 use super::{WRONG, local, read, report, serve};
+use crate::pages::close;
 use crate::pages::login::CODE_PATH;
 
 /// Sends a request, and prints the answer.
@@ -20,6 +21,11 @@ pub(super) fn post(options: &Options, path: &str, query: &[(&str, &str)]) -> Exi
 /// `login`: prints a code for a browser.
 pub(super) fn login(options: &Options) -> ExitCode {
     post(options, CODE_PATH, &[])
+}
+
+/// `close`: closes the unknown alerts that all of the words name, or lists all without words.
+pub(super) fn close(options: &Options, what: &[String], all: bool) -> ExitCode {
+    post(options, close::API_PATH, &[("what", &what.join(" ")), ("all", if all { "1" } else { "0" })])
 }
 
 /// Everything but letters and digits as `%XX`.

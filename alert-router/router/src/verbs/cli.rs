@@ -19,6 +19,7 @@ Examples:
   gjallarhorn-router explain                          what went wrong lately
   gjallarhorn-router history                          which alerts fired in the last seven days, and which most often
   sudo gjallarhorn-router maintenance odin 30m        no messages about odin while you work on it
+  sudo gjallarhorn-router close odin usb              the pool usb was removed on purpose: close its unknown alert
   sudo gjallarhorn-router login                       a code that lets a phone or the display on the wall mute alerts
   gjallarhorn-router render alert.json --target line  what a phone would show of a webhook
 
@@ -110,6 +111,17 @@ pub enum Verb {
         host: String,
         /// How long: 30m, 2h; 0s ends it now
         time: String,
+    },
+    /// Close an unknown alert about a thing that you removed on purpose
+    ///
+    /// An alert is unknown while there is no data about its fault. Its message then says "removed", not that it is healthy. If the
+    /// fault is seen again, it fires again. Asks the router on this machine, so run it with sudo.
+    Close {
+        /// The id of the alert, or words that all name it: host, alertname, the value of a label [default: list the unknown alerts]
+        what: Vec<String>,
+        /// Close all alerts that the words name, if there are several
+        #[arg(long, requires = "what")]
+        all: bool,
     },
     /// Print a code with which a browser logs in to the router's pages
     ///

@@ -39,6 +39,7 @@ pub fn run(mut cli: Cli) -> ExitCode {
         Verb::Explain { what } => explain::run(&cli.options, what.as_deref()),
         Verb::History { days } => history::run(&cli.options, days),
         Verb::Maintenance { host, time } => maintenance::run(&cli.options, &host, &time),
+        Verb::Close { what, all } => ask::close(&cli.options, &what, all),
         Verb::Login => ask::login(&cli.options),
         Verb::Render { fixture, target, source } => render::run(&fixture, target, &source),
         Verb::SendTest { targets } => send_test::run(&cli.options, &targets),

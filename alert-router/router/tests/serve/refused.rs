@@ -24,6 +24,12 @@ fn a_refused_token_is_told_once_and_ends_when_the_sender_is_accepted() {
     assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, r#"{"alerts":[]}"#).0, 200);
     router.until("/preview", "✅ alertmanager: its token is accepted");
     router.until("/", "Nothing is wrong");
+    router.end();
+    router.start();
+    assert!(
+        router.ask("GET", "/wall", "").1.contains("No Watchdog alert has arrived"),
+        "an old webhook proves nothing"
+    );
 }
 
 #[test]

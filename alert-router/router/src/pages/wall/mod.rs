@@ -1,8 +1,10 @@
 //! The page `/wall`, for a small display that nobody touches: all alerts, and the numbers that matter.
 //!
-//! [`tiles`] has the queries and makes tiles of their answers, [`prometheus`] asks them, and [`view`] makes the HTML. The script
-//! of the page keeps the clock and replaces the part that changes.
+//! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`] asks, and [`view`] and `cards`
+//! make the HTML. The script of the page keeps the clock and replaces the part that changes.
 
+pub(super) mod cards;
+mod judge;
 pub mod prometheus;
 pub mod tiles;
 pub mod view;

@@ -15,9 +15,11 @@ use super::prometheus::Prometheus;
 use super::tiles::{Series, State, Tile, queries, tiles};
 use super::view::{View, render};
 use super::{POLICY, page};
+use crate::ledger::formatted;
 
 /// The labels that choose a tile or its state.
-const LABELS: &[&str] = &["instance", "pool", "cluster", "target", "severity", "alertstate", "alertname"];
+const LABELS: &[&str] =
+    &["instance", "pool", "cluster", "target", "severity", "alertstate", "alertname", "alert_state"];
 const NOW: Timestamp = Timestamp::from_secs(1_790_000_000);
 
 /// Responses to all queries, in their order, as Prometheus gives them.
@@ -38,6 +40,7 @@ fn recorded(alerts: &[Value]) -> Vec<Vec<Series>> {
         ],
         vec![(json!({"instance": "pi-2"}), "52.1")],
         vec![(json!({"instance": "pi-2"}), "0")],
+        vec![(json!({"instance": "odin:19134", "pool": "tank"}), "0")],
         alerts.collect(),
     ];
     let series = |(metric, value): (Value, &str)| json!({"metric": metric, "value": [1_790_000_000.123, value]});
@@ -62,6 +65,7 @@ fn alert(number: usize, severity: Severity, line: &str) -> FiringGroup {
         unknown_since: None,
         unknown_alerts: 0,
         cause: None,
+        inhibited: false,
     }
 }
 
@@ -90,6 +94,56 @@ fn a_tile_has_the_state_of_its_alerts() {
     let (critical, warning) = (State::Critical, State::Warning);
     assert_eq!(names.map(|name| state(&bad, name)), [critical, unknown, warning, ok, unknown, warning]);
     assert_eq!(bad[0].name, "tank");
+}
+
+/// The tiles with series of the alert rules that remember a fault, which was last seen so many minutes ago.
+fn with_fault(labels: &Value, alert_state: &str, fires: bool, minutes: i64) -> Vec<Tile> {
+    let series = |further: Value, value: i64| {
+        let mut metric: Labels = serde_json::from_value(labels.clone()).unwrap();
+        metric.extend(serde_json::from_value::<Labels>(further).unwrap());
+        Series { metric, value: (1_790_000_000.0, value.to_string()) }
+    };
+    let mut responses = recorded(&[]);
+    let alerts = responses.last_mut().unwrap();
+    alerts.push(series(json!({"alert_state": alert_state, "alert_id": "a", "alert_group": "b"}), 1));
+    alerts.push(series(json!({"alert_id": "a", "alert_group": "b"}), NOW.secs() - minutes * 60));
+    alerts.extend(fires.then(|| series(json!({"alertstate": "firing"}), 1)));
+    tiles(&responses).0
+}
+
+#[test]
+fn a_tile_follows_the_recorded_state_of_a_fault() {
+    let tank = json!({"alertname": "ZfsDataErrors", "severity": "critical", "instance": "odin:19134", "pool": "tank"});
+    for (alert_state, fires, minutes, expected) in [
+        ("fault", false, 0, State::Warning),
+        ("fault", true, 0, State::Critical),
+        ("no_data", true, 10, State::Unknown),
+        ("no_data", false, 10, State::Unknown),
+        ("no_data", true, 13 * 60, State::Ok),
+        ("healthy", false, 0, State::Ok),
+    ] {
+        assert_eq!(state(&with_fault(&tank, alert_state, fires, minutes), "tank"), expected, "{alert_state} {fires}");
+    }
+    let page = render(view(Vec::new(), with_fault(&tank, "no_data", true, 10)));
+    assert!(page.contains(&format!("no data since {}", formatted(NOW.0 - 600_000, "%H:%M"))), "{page}");
+}
+
+#[test]
+fn a_shipped_alert_without_a_tile_is_not_overlooked() {
+    let fired = |name: &str| with_fault(&json!({"alertname": name, "severity": "warning"}), "fault", true, 0);
+    assert!(render(view(Vec::new(), fired("ExporterDown"))).contains("Look at ExporterDown"));
+    assert_eq!(fired("KubeQuotaAlmostFull").len(), 6);
+}
+
+#[test]
+fn bad_news_is_not_green_if_only_the_rules_of_another_project_are_loaded() {
+    for (query, value, name) in
+        [(0, "-1", "tank"), (2, "-1", "microk8s"), (3, "-5", "photos"), (6, "2", "pi-2"), (7, "1", "tank")]
+    {
+        let mut responses = recorded(&[]);
+        responses[query][0].value.1 = value.into();
+        assert_eq!(state(&tiles(&responses).0, name), State::Warning, "{query}");
+    }
 }
 
 #[test]
@@ -134,6 +188,25 @@ fn the_title_is_green_only_if_everything_is_known() {
 }
 
 #[test]
+fn a_consequence_is_listed_under_its_cause_unless_that_would_hide_it() {
+    let (critical, warning) = (Severity::Critical, Severity::Warning);
+    for (cause, cause_unknown, unknown, title) in [
+        (critical, None, None, "1 critical<"),
+        (warning, None, Some(NOW), "1 warning<"),
+        (critical, Some(NOW), Some(NOW), "1 unknown<"),
+        (warning, None, None, "1 critical, 1 warning<"),
+        (critical, Some(NOW), None, "1 critical, 1 unknown<"),
+        (Severity::Info, None, None, "1 critical<"),
+    ] {
+        let first = FiringGroup { unknown_since: cause_unknown, ..alert(9, cause, "x odin: the cause") };
+        let second = alert(1, critical, "x odin: the consequence");
+        let second = FiringGroup { cause: Some(first.id.clone()), unknown_since: unknown, ..second };
+        let page = render(view(vec![first, second], Vec::new()));
+        assert!(page.contains(&format!("<span>{title}")) && page.contains("the consequence"), "{title}: {page}");
+    }
+}
+
+#[test]
 fn an_alert_says_until_when_a_person_works_on_its_host() {
     let until = |minutes: i64| Some(Timestamp(NOW.0 + minutes * 60_000));
     let shown = |maintenance_until| {
@@ -163,7 +236,7 @@ proptest! {
     /// Whatever labels and values Prometheus has, they are text on a small page.
     #[test]
     fn no_answer_breaks_the_page(
-        responses in vec(vec((btree_map(select(LABELS), "(?s)[<>\"'&:x]{0,9}|.{0,99}", 0..6), any::<f64>()), 0..9), 8),
+        responses in vec(vec((btree_map(select(LABELS), "(?s)[<>\"'&:x]{0,9}|.{0,99}", 0..6), any::<f64>()), 0..9), 9),
     ) {
         let series = |(labels, value): (BTreeMap<&str, String>, f64)| Series {
             metric: labels.into_iter().map(|(name, value)| (name.to_owned(), value)).collect(),

@@ -1,12 +1,14 @@
 //! The tiles of the wall page, and the queries that fill them.
 //!
-//! Whether something is wrong is decided by the alert rules alone: a tile has the colour of the alerts about it, which Prometheus
-//! lists in the metric `ALERTS`. A pending alert counts as a warning, so that a tile is never green while its text is bad news.
+//! A tile has the colour of the alerts about it; a pending one counts as a warning. It is green only if alert rules are loaded, all its
+//! numbers are there, and none of them is bad news.
 
 use std::collections::BTreeMap;
 
-use gjallarhorn_engine::{Labels, Severity};
+use gjallarhorn_engine::{Labels, Timestamp};
 use serde::Deserialize;
+
+use super::judge::{self, judge};
 
 /// What a tile is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,6 +21,8 @@ pub enum Kind {
     Backup,
     /// A host with an exporter.
     Host,
+    /// An alert that is about none of these.
+    Alert,
 }
 
 /// A number on a tile.
@@ -36,6 +40,8 @@ pub enum Fact {
     Celsius,
     /// More than 0 if the supply voltage of a Raspberry Pi was too low within ten minutes.
     WeakPower,
+    /// 1 if the state of a pool is not ONLINE.
+    NotOnline,
 }
 
 /// The state of a tile or of the whole page.
@@ -43,7 +49,7 @@ pub enum Fact {
 pub enum State {
     /// No alert is about it.
     Ok,
-    /// A number is missing.
+    /// A number is missing, or the data of an alert.
     Unknown,
     /// A warning, or an alert that is pending.
     Warning,
@@ -60,10 +66,12 @@ pub struct Tile {
     pub name: String,
     /// The host of a pool or backup, otherwise empty.
     pub host: String,
-    /// Its numbers; `NaN` is one that Prometheus had within [`KNOWN_FOR`] and does not have now.
+    /// Its numbers; `NaN` is one that Prometheus had within twelve hours and does not have now.
     pub facts: BTreeMap<Fact, f64>,
     /// Its state.
     pub state: State,
+    /// When a fault was last seen that has no data now.
+    pub no_data_since: Option<Timestamp>,
 }
 
 /// A query with one series for each tile.
@@ -72,14 +80,14 @@ struct Query {
     fact: Fact,
     /// The numbers.
     now: &'static str,
-    /// The series of which one per tile must exist; empty if a missing one means nothing.
+    /// The series of which one per tile must exist.
     known: &'static str,
 }
 
-/// How long a number is missed after it has disappeared: long enough that somebody sees in the morning what happened at night.
-const KNOWN_FOR: &str = "12h";
+/// For how many seconds a number is missed after it has disappeared: long enough that somebody sees in the morning what happened at night.
+pub(super) const KNOWN_FOR: u32 = 12 * 3600;
 
-const QUERIES: [Query; 7] = [
+const QUERIES: [Query; 8] = [
     Query {
         kind: Kind::Pool,
         fact: Fact::Tolerated,
@@ -109,7 +117,7 @@ const QUERIES: [Query; 7] = [
         kind: Kind::Host,
         fact: Fact::Down,
         now: "max by (instance) (up{job=~\".*gjallarhorn.*\"} == bool 0)",
-        known: "",
+        known: "up{job=~\".*gjallarhorn-exporter.*\"}",
     },
     Query {
         kind: Kind::Host,
@@ -124,10 +132,14 @@ const QUERIES: [Query; 7] = [
               + on (job, instance) increase(rpi_throttle_events_total{condition=\"under_voltage\"}[10m]))",
         known: "rpi_throttle_active{condition=\"under_voltage\"}",
     },
+    // The state is there without `/dev/zfs`, and a pool is expected for longer than its numbers are missed.
+    Query {
+        kind: Kind::Pool,
+        fact: Fact::NotOnline,
+        now: "max by (instance, pool) (zfs_pool_state{state=\"online\"} == bool 0)",
+        known: "zfs_pool_expected",
+    },
 ];
-
-/// The alerts that fire or are pending.
-const ALERTS: &str = "ALERTS";
 
 impl Kind {
     /// The labels that identify a tile.
@@ -137,6 +149,7 @@ impl Kind {
             Kind::Cluster => "cluster",
             Kind::Backup => "instance, target",
             Kind::Host => "instance",
+            Kind::Alert => "alertname",
         }
     }
 
@@ -145,12 +158,12 @@ impl Kind {
         match self {
             Kind::Pool => " unless on (instance, pool) zfs_pool_removed_timestamp_seconds",
             Kind::Backup => " unless on (instance, target) backup_paused == 1",
-            Kind::Cluster | Kind::Host => "",
+            Kind::Cluster | Kind::Host | Kind::Alert => "",
         }
     }
 
     /// The name and the host of the tile that a series belongs to.
-    fn place(self, labels: &Labels) -> Option<(String, String)> {
+    pub(super) fn place(self, labels: &Labels) -> Option<(String, String)> {
         let label = |name| labels.get(name).filter(|value| !value.is_empty()).cloned();
         let host = || label("instance").map(|instance| without_port(&instance).to_owned());
         match self {
@@ -158,6 +171,7 @@ impl Kind {
             Kind::Cluster => Some((label("cluster")?, String::new())),
             Kind::Backup => Some((label("target")?, host()?)),
             Kind::Host => Some((host()?, String::new())),
+            Kind::Alert => Some((label("alertname")?, host().unwrap_or_default())),
         }
     }
 }
@@ -165,11 +179,8 @@ impl Kind {
 impl Query {
     fn text(&self) -> String {
         let Query { kind, now, known, .. } = self;
-        if known.is_empty() {
-            return (*now).to_owned();
-        }
         let (labels, forgotten) = (kind.labels(), kind.forgotten());
-        format!("{now} or on ({labels}) NaN * group by ({labels}) (last_over_time({known}[{KNOWN_FOR}]){forgotten})")
+        format!("{now} or on ({labels}) NaN * group by ({labels}) (last_over_time({known}[{KNOWN_FOR}s]){forgotten})")
     }
 }
 
@@ -192,7 +203,7 @@ pub struct Series {
 /// All queries, the alerts last.
 #[must_use]
 pub fn queries() -> Vec<String> {
-    QUERIES.iter().map(Query::text).chain([ALERTS.to_owned()]).collect()
+    QUERIES.iter().map(Query::text).chain([judge::QUERY.to_owned()]).collect()
 }
 
 /// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether the alert rules are
@@ -206,45 +217,46 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
     let alerts = responses.get(QUERIES.len()).map_or(&[][..], Vec::as_slice);
     let has_rules = alerts.iter().any(|alert| alert.metric.get("alertname").is_some_and(|name| name == "Watchdog"));
     for tile in tiles.values_mut() {
-        let is_known = tile.facts.values().all(|value| value.is_finite()) && !tile.is_down();
-        tile.state = if has_rules && is_known { State::Ok } else { State::Unknown };
+        let best = if has_rules { State::Ok } else { State::Unknown };
+        tile.state = tile.facts.iter().map(|(fact, value)| fact.state(*value)).fold(best, State::max);
     }
-    alerts.iter().for_each(|alert| judge(&mut tiles, &alert.metric));
+    judge(&mut tiles, alerts);
     let mut tiles: Vec<Tile> = tiles.into_values().collect();
     tiles.sort_by_key(|tile| std::cmp::Reverse(tile.state));
     (tiles, has_rules)
 }
 
-type Places = BTreeMap<(Kind, (String, String)), Tile>;
+/// The tiles by kind, name and host.
+pub(super) type Places = BTreeMap<(Kind, (String, String)), Tile>;
 
 fn add(tiles: &mut Places, query: &Query, series: &Series) {
     let (Some(place), Ok(value)) = (query.kind.place(&series.metric), series.value.1.parse::<f64>()) else { return };
-    let (name, host) = place.clone();
-    let new = Tile { kind: query.kind, name, host, facts: BTreeMap::new(), state: State::Unknown };
-    let tile = tiles.entry((query.kind, place)).or_insert(new);
+    let key = (query.kind, place);
+    let tile = tiles.entry(key.clone()).or_insert_with(|| Tile::empty(key));
     let value = if value.is_finite() { value } else { f64::NAN };
-    // Two ports of one host are one tile: the larger number is the worse one.
-    tile.facts.entry(query.fact).and_modify(|old| *old = old.max(value)).or_insert(value);
+    // Two ports of one host are one tile, with the worse number.
+    let worse = if matches!(query.fact, Fact::Tolerated | Fact::DueIn) { f64::min } else { f64::max };
+    tile.facts.entry(query.fact).and_modify(|old| *old = worse(*old, value)).or_insert(value);
 }
 
-/// Gives an alert to the tile that it is about: a pool, cluster or backup, otherwise the host.
-fn judge(tiles: &mut Places, alert: &Labels) {
-    let pending = alert.get("alertstate").is_some_and(|state| state == "pending");
-    let state = match Severity::of(alert) {
-        Severity::Info => return,
-        Severity::Critical if !pending => State::Critical,
-        _ => State::Warning,
-    };
-    let key = [Kind::Pool, Kind::Cluster, Kind::Backup, Kind::Host]
-        .into_iter()
-        .filter_map(|kind| Some((kind, kind.place(alert)?)))
-        .find(|key| tiles.contains_key(key));
-    if let Some(tile) = key.and_then(|key| tiles.get_mut(&key)) {
-        tile.state = tile.state.max(state);
+impl Fact {
+    /// The best state that a tile with this number can have, even if the rule for it is not loaded.
+    fn state(self, value: f64) -> State {
+        match self {
+            _ if value.is_nan() => State::Unknown,
+            Fact::Down if value > 0.0 => State::Unknown,
+            Fact::Tolerated | Fact::DueIn if value < 0.0 => State::Warning,
+            Fact::NotOnline | Fact::WeakPower if value > 0.0 => State::Warning,
+            _ => State::Ok,
+        }
     }
 }
 
 impl Tile {
+    pub(super) fn empty((kind, (name, host)): (Kind, (String, String))) -> Tile {
+        Tile { kind, name, host, facts: BTreeMap::new(), state: State::Unknown, no_data_since: None }
+    }
+
     /// Whether it is a host whose exporter does not answer.
     #[must_use]
     pub fn is_down(&self) -> bool {
@@ -257,7 +269,7 @@ impl Tile {
         match self.kind {
             Kind::Host => Some(&self.name),
             Kind::Pool | Kind::Backup => Some(&self.host),
-            Kind::Cluster => None,
+            Kind::Cluster | Kind::Alert => None,
         }
     }
 
@@ -265,6 +277,6 @@ impl Tile {
     #[must_use]
     pub fn unknown(&self) -> Tile {
         let facts = self.facts.keys().map(|fact| (*fact, f64::NAN)).collect();
-        Tile { facts, state: State::Unknown, ..self.clone() }
+        Tile { facts, state: State::Unknown, no_data_since: None, ..self.clone() }
     }
 }

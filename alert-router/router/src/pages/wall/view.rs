@@ -1,17 +1,17 @@
 //! The changing part of the wall page as HTML. Every text from outside goes through [`escape`].
 
-use std::cmp::Reverse;
+use gjallarhorn_engine::{FiringGroup, Timestamp};
 
-use gjallarhorn_engine::{FiringGroup, Severity, Suppression, Timestamp};
-
+use super::cards::{self, cards};
 use super::tiles::{Fact, Kind, State, Tile};
 use crate::ledger::{formatted, span};
-use crate::pages::{ago, escape, runbooks};
+use crate::pages::escape;
+use crate::pages::problems::{Problem, problems};
 
 /// The most alerts and tiles on the page.
-const SHOWN: usize = 50;
+pub(super) const SHOWN: usize = 50;
 /// The longest name before a colon that is printed in bold, and the longest name of a tile.
-const LONGEST_NAME: usize = 40;
+pub(super) const LONGEST_NAME: usize = 40;
 
 /// Everything that the page shows.
 #[derive(Clone, Debug)]
@@ -33,10 +33,11 @@ pub struct View {
 /// Renders the page: the newest critical alert comes first.
 #[must_use]
 pub fn render(mut view: View) -> String {
-    view.alerts.retain(|alert| alert.severity > Severity::Info);
-    view.alerts.sort_by_key(|alert| (Reverse(alert.severity), Reverse(alert.since)));
-    let (state, title) = title(&view);
-    let class = if view.alerts.is_empty() { "calm" } else { "busy" };
+    let problems = problems(std::mem::take(&mut view.alerts));
+    // The router's own line says more about such an alert.
+    view.tiles.retain(|tile| tile.kind != Kind::Alert || problems.is_empty());
+    let (state, title) = title(&view, &problems);
+    let class = if problems.is_empty() { "calm" } else { "busy" };
     format!(
         "<h1 class=\"{}\">{}<span>{}</span></h1>\n<main class=\"{class}\" data-version=\"{}\">{}{}{}</main>\n",
         state.word(),
@@ -44,14 +45,14 @@ pub fn render(mut view: View) -> String {
         escape(&title),
         env!("CARGO_PKG_VERSION"),
         notes(&view),
-        alerts(&view),
+        cards(&problems, view.now),
         tiles(&view.tiles),
     )
 }
 
 impl State {
     /// The word for the state: a class of the styles, and the name of its symbol.
-    const fn word(self) -> &'static str {
+    pub(super) const fn word(self) -> &'static str {
         match self {
             State::Ok => "ok",
             State::Unknown => "unknown",
@@ -61,11 +62,7 @@ impl State {
     }
 }
 
-fn state(severity: Severity) -> State {
-    if severity == Severity::Critical { State::Critical } else { State::Warning }
-}
-
-fn icon(state: State) -> String {
+pub(super) fn icon(state: State) -> String {
     symbol(state.word(), state.word())
 }
 
@@ -75,27 +72,26 @@ pub(super) fn symbol(id: &str, name: &str) -> String {
 }
 
 /// The title says the worst thing. The page is green only if everything is known.
-fn title(view: &View) -> (State, String) {
-    let critical = view.alerts.iter().filter(|alert| alert.severity == Severity::Critical).count();
-    let warnings = match view.alerts.len() - critical {
-        0 => String::new(),
-        1 => "1 warning".to_owned(),
-        many => format!("{many} warnings"),
+fn title(view: &View, problems: &[Problem]) -> (State, String) {
+    let count = |state: State| problems.iter().filter(|problem| cards::state(&problem.cause) == state).count();
+    let counted = [State::Critical, State::Warning, State::Unknown].map(|state| (state, count(state)));
+    let words = |(state, count): &(State, usize)| match (state, count) {
+        (_, 0) => None,
+        (State::Warning, 2..) => Some(format!("{count} warnings")),
+        _ => Some(format!("{count} {}", state.word())),
     };
+    if let Some((worst, _)) = counted.iter().find(|(_, count)| *count > 0) {
+        return (*worst, counted.iter().filter_map(words).collect::<Vec<_>>().join(", "));
+    }
     let bad: Vec<&Tile> = view.tiles.iter().filter(|tile| tile.state > State::Unknown).collect();
-    match (critical, warnings.as_str(), bad.as_slice()) {
-        (0, "", [one]) => (one.state, format!("Look at {}", short(&one.name))),
-        (0, "", [first, others @ ..]) => {
-            (first.state, format!("Look at {} and {} more", short(&first.name), others.len()))
-        }
-        (0, "", []) if !view.delivery.is_empty() => (State::Unknown, "Alerts may be missing".into()),
-        (0, "", []) if view.numbers.is_some() || view.tiles.iter().any(|tile| tile.state == State::Unknown) => {
+    match bad.as_slice() {
+        [one] => (one.state, format!("Look at {}", short(&one.name))),
+        [first, others @ ..] => (first.state, format!("Look at {} and {} more", short(&first.name), others.len())),
+        [] if !view.delivery.is_empty() => (State::Unknown, "Alerts may be missing".into()),
+        [] if view.numbers.is_some() || view.tiles.iter().any(|tile| tile.state == State::Unknown) => {
             (State::Unknown, "Not everything is known".into())
         }
-        (0, "", []) => (State::Ok, "All is well".into()),
-        (0, _, _) => (State::Warning, warnings),
-        (_, "", _) => (State::Critical, format!("{critical} critical")),
-        _ => (State::Critical, format!("{critical} critical, {warnings}")),
+        [] => (State::Ok, "All is well".into()),
     }
 }
 
@@ -114,71 +110,8 @@ fn notes(view: &View) -> String {
     if notes.is_empty() { notes } else { format!("<div class=\"notes\">{notes}</div>") }
 }
 
-fn alerts(view: &View) -> String {
-    let is_only = view.alerts.len() == 1;
-    let shown: String = view.alerts.iter().take(SHOWN).map(|alert| self::alert(alert, is_only, view.now)).collect();
-    match view.alerts.len() {
-        0 => String::new(),
-        many => format!("<div class=\"alerts\">{shown}{}</div>", more(many)),
-    }
-}
-
-fn more(many: usize) -> String {
+pub(super) fn more(many: usize) -> String {
     if many > SHOWN { format!("<p class=\"more\">and {} more</p>", many - SHOWN) } else { String::new() }
-}
-
-/// An alert; a tap shows what to do.
-fn alert(alert: &FiringGroup, open: bool, now: Timestamp) -> String {
-    // The mark at the beginning is an emoji, for which a small display may have no font.
-    let line = alert.line.split_once(' ').map_or(alert.line.as_str(), |(_, line)| line);
-    // The end of a disk's name, such as `…0003`, stays on one line.
-    let line = &line.replace('…', "…\u{2060}");
-    let line = match line.split_once(": ") {
-        Some((place, what)) if place.len() <= LONGEST_NAME => format!("<b>{}</b> {}", escape(place), escape(what)),
-        _ => escape(line),
-    };
-    let state = state(alert.severity);
-    format!(
-        "<details id=\"{}\" class=\"{}\"{}><summary>{}<div>{line} <small>{}</small></div></summary>{}</details>\n",
-        escape(&alert.id.0),
-        state.word(),
-        if open { " open" } else { "" },
-        icon(state),
-        facts_about(alert, now),
-        what_to_do(alert),
-    )
-}
-
-/// `12 min`, and whether a person works on the alert or its host.
-pub(in crate::pages) fn facts_about(alert: &FiringGroup, now: Timestamp) -> String {
-    let until =
-        |what: &str, until: Timestamp| (until > now).then(|| format!(", {what} until {}", formatted(until.0, "%H:%M")));
-    let maintenance = alert.maintenance_until.and_then(|end| until("maintenance", end));
-    let suppressed = alert.suppression.and_then(|suppression| match suppression {
-        Suppression::Silenced(end) => until("silenced", end),
-        Suppression::Inhibited => Some(", inhibited in Alertmanager".to_owned()),
-    });
-    let acknowledged = alert.acknowledged.then(|| ", somebody is on it".to_owned());
-    ago(now.since(alert.since)) + &maintenance.or(suppressed).or(acknowledged).unwrap_or_default()
-}
-
-fn what_to_do(alert: &FiringGroup) -> String {
-    let action = alert.action.as_deref().map_or_else(|| "The rule does not say what to do.".into(), commands);
-    let runbook = alert.runbook_url.as_deref().map(|url| match runbooks::own(url) {
-        // The wall comes back by itself.
-        Some(path) => format!("<a href=\"{}?from=wall\">Runbook</a>", escape(&path)),
-        None => format!("<a href=\"{}\" rel=\"noreferrer\">Runbook</a>", escape(url)),
-    });
-    format!("<div class=\"do\"><p>{action}</p>{}</div>", runbook.unwrap_or_default())
-}
-
-/// Text with commands in backticks.
-pub(in crate::pages) fn commands(text: &str) -> String {
-    let part = |(index, part): (usize, &str)| match index % 2 {
-        0 => escape(part),
-        _ => format!("<code>{}</code>", escape(part)),
-    };
-    text.split('`').enumerate().map(part).collect()
 }
 
 fn tiles(tiles: &[Tile]) -> String {
@@ -199,11 +132,17 @@ fn words(tile: &Tile) -> Vec<String> {
     if tile.is_down() {
         return vec!["no answer".into()];
     }
+    if let Some(since) = tile.no_data_since.filter(|_| tile.state == State::Unknown) {
+        return vec![format!("no data since {}", formatted(since.0, "%H:%M"))];
+    }
+    if tile.kind == Kind::Alert && tile.state > State::Unknown {
+        return vec!["fires in Prometheus".into()];
+    }
     if tile.facts.values().all(|value| value.is_nan()) {
         return vec!["unknown".into()];
     }
     let words = tile.facts.iter().filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value)).collect::<Vec<_>>();
-    if words.is_empty() { vec!["up".into()] } else { words }
+    if words.is_empty() { vec![if tile.kind == Kind::Pool { "online" } else { "up" }.into()] } else { words }
 }
 
 fn fact(kind: Kind, fact: Fact, value: f64) -> Option<String> {
@@ -226,6 +165,9 @@ fn fact(kind: Kind, fact: Fact, value: f64) -> Option<String> {
         Fact::WeakPower if value.is_nan() => "power unknown".into(),
         Fact::WeakPower if value > 0.0 => "power too weak".into(),
         Fact::WeakPower => "power ok".into(),
+        Fact::NotOnline if value.is_nan() => "state unknown".into(),
+        Fact::NotOnline if value > 0.0 => "not online".into(),
+        Fact::NotOnline => return None,
     })
 }
 

@@ -1,0 +1,150 @@
+//! Closes unknown alerts about a thing that was removed on purpose: the page `/close/GROUP/EPISODE`, and `POST /v1/close` for the
+//! command. An alert whose fault is seen cannot be closed. [`super::access`] guards both.
+
+use std::fmt::Write as _;
+use std::sync::Arc;
+
+use gjallarhorn_engine::{Event, FiringGroup};
+use gjallarhorn_service::http::{Answer, Head, Request, Route};
+
+use super::problems::without_mark;
+use super::{Controls, back_to_wall, escape, redirect, signed};
+use crate::event_loop::Stored;
+
+/// The path of the page.
+pub const PATH: &str = "/close";
+/// The path for commands. `?what=odin+tank` selects alerts, and `&all=1` allows it to select several.
+pub const API_PATH: &str = "/v1/close";
+/// The text of the button that does it.
+pub(super) const BUTTON: &str = "Close: it was removed";
+/// The most alerts that the command lists.
+const MAX_LISTED: usize = 50;
+
+/// The routes.
+#[must_use]
+pub fn routes(controls: &Arc<Controls>) -> [Route; 3] {
+    let (shown, posted, asked, access) =
+        (controls.clone(), controls.clone(), controls.clone(), controls.access.clone());
+    [
+        Route::get(PATH, move |request| std::future::ready(show(&shown, &request.head))).and_below(),
+        Route::post(PATH, move |request| press(posted.clone(), request)).and_below(),
+        Route::post(API_PATH, move |request| command(asked.clone(), request.head))
+            .guard(move |head| access.command(head)),
+    ]
+}
+
+/// The path of the page of a group, if it has unknown alerts.
+#[must_use]
+pub fn path(group: &FiringGroup) -> Option<String> {
+    (group.unknown_alerts > 0).then(|| format!("{PATH}/{}/{}", group.id.0, group.episode))
+}
+
+/// What closing does to a group, as HTML.
+pub(super) fn effect(group: &FiringGroup) -> String {
+    let which = if group.unknown_since.is_some() {
+        ""
+    } else {
+        " Only the alerts without data are closed; the others keep firing."
+    };
+    format!(
+        "Close it only if the thing was removed on purpose. The message will say \"removed\", not that it is healthy. If the fault is \
+         seen again, the alert fires again.{which}"
+    )
+}
+
+fn find(controls: &Controls, head: &Head) -> Result<FiringGroup, Answer> {
+    let groups = controls.shared.engine().firing_groups();
+    let found = groups.into_iter().find(|group| path(group).is_some_and(|path| path == head.path()));
+    found.ok_or_else(|| answer(409, NOTHING, head))
+}
+
+/// The page for a group without unknown alerts.
+pub(super) const NOTHING: &str = "<h1>There is nothing to close</h1><p>The alert has ended, or its data is back.</p>";
+
+fn show(controls: &Controls, head: &Head) -> Answer {
+    match controls.access.page(head).and_then(|()| find(controls, head)) {
+        Ok(group) => {
+            let button = controls.access.button(BUTTON);
+            answer(200, &format!("<h1>{}</h1><p>{}</p>{button}", escape(without_mark(&group)), effect(&group)), head)
+        }
+        Err(answer) => answer,
+    }
+}
+
+async fn press(controls: Arc<Controls>, request: Request) -> Answer {
+    let head = &request.head;
+    if !controls.access.is_pressed(&request) {
+        return answer(403, "<h1>This page is not valid any more</h1><p>Open it again.</p>", head);
+    }
+    let group = match find(&controls, head) {
+        Ok(group) => group,
+        Err(answer) => return answer,
+    };
+    match close(&controls, &group).await {
+        Ok(()) => redirect(if back_to_wall(head).is_some() { "/wall" } else { "/" }),
+        Err(reason) => answer(503, &format!("<h1>{}</h1>", escape(&reason)), head),
+    }
+}
+
+async fn close(controls: &Controls, group: &FiringGroup) -> Result<(), String> {
+    match controls.events.submit(Event::Removed { group: group.id.clone() }, Vec::new()).await {
+        Ok(Stored::OnDisk | Stored::InMemory) => Ok(()),
+        Ok(Stored::Refused) => Err("the router cannot store this now, try again".into()),
+        Err(error) => Err(error.to_string()),
+    }
+}
+
+async fn command(controls: Arc<Controls>, head: Head) -> Answer {
+    let what = head.query_decoded("what").unwrap_or_default();
+    let groups = controls.shared.engine().firing_groups();
+    let chosen = match choose(&groups, &what, head.query("all") == Some("1")) {
+        Ok(chosen) => chosen,
+        Err(answer) => return answer,
+    };
+    for group in &chosen {
+        if let Err(reason) = close(&controls, group).await {
+            return Answer::text(503, format!("{reason}\n"));
+        }
+    }
+    Answer::text(200, format!("Closed as removed:\n{}", list(&chosen)))
+}
+
+/// The groups to close, or the answer that lists those to choose from.
+fn choose<'a>(groups: &'a [FiringGroup], what: &str, all: bool) -> Result<Vec<&'a FiringGroup>, Answer> {
+    let is_named = |group: &&FiringGroup| {
+        let names = || group.shared_labels.values().chain(&group.host).chain([&group.id.0]);
+        what.split_whitespace().all(|word| names().any(|name| name.eq_ignore_ascii_case(word)))
+    };
+    let unknown: Vec<&FiringGroup> = groups.iter().filter(|group| group.unknown_alerts > 0).collect();
+    let named: Vec<&FiringGroup> = unknown.iter().copied().filter(is_named).collect();
+    let offer = match unknown.as_slice() {
+        [] => "No alert is unknown.\n".to_owned(),
+        _ => format!("Unknown alerts; name one by its id, or by its host and labels:\n{}", list(&unknown)),
+    };
+    Err(match named.len() {
+        _ if what.trim().is_empty() => Answer::text(200, offer),
+        0 if groups.iter().any(|group| is_named(&group)) => Answer::text(
+            409,
+            "this alert fires, and only an unknown one can be closed. Repair the fault, or silence it\n",
+        ),
+        0 => Answer::text(409, format!("no unknown alert matches. {offer}")),
+        2.. if !all => Answer::text(409, format!("several alerts match; name one, or add --all:\n{}", list(&named))),
+        _ => return Ok(named),
+    })
+}
+
+fn list(groups: &[&FiringGroup]) -> String {
+    let mut text = String::new();
+    for group in groups.iter().take(MAX_LISTED) {
+        let part = if group.unknown_since.is_none() { " (only its alerts without data)" } else { "" };
+        let _ = writeln!(text, "  {}  {}{part}", group.id.0, group.line);
+    }
+    if groups.len() > MAX_LISTED {
+        let _ = writeln!(text, "  and {} more", groups.len() - MAX_LISTED);
+    }
+    text
+}
+
+fn answer(status: u16, body: &str, head: &Head) -> Answer {
+    signed::answer(status, "Close an alert", PATH, back_to_wall(head), body)
+}

@@ -1,0 +1,89 @@
+//! What the pages say about the senders: whether their alerts are known to arrive.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use super::{ago, escape};
+use crate::endpoint::arrivals::{Refused, Report};
+use crate::endpoint::refusals;
+use crate::shared::Shared;
+
+/// For how long a webhook shows that its sender works.
+const FRESH_SECONDS: u64 = 600;
+
+/// Why alerts may not arrive, as whole sentences.
+pub(super) fn problems(shared: &Shared) -> Vec<String> {
+    let (now, report, senders) = (shared.clock.now(), shared.arrived(), shared.senders());
+    let refused = |(name, refused): (&str, Refused)| {
+        format!(
+            "The token of {name} ({}) is refused, so its alerts do not arrive. Give it the router's token.",
+            refused.peer
+        )
+    };
+    let mut problems: Vec<String> = refusals::shown(&report).into_iter().map(refused).collect();
+    for (name, status) in senders.iter().filter(|(_, status)| status.silent) {
+        problems.push(format!(
+            "No webhook from {name} for {}. Alerts may be missing.",
+            ago(now.since(status.last_webhook_at))
+        ));
+    }
+    if problems.is_empty() && senders.iter().all(|(name, _)| !has_sent(shared, name)) {
+        problems.push("No webhook has arrived from Alertmanager yet.".into());
+    }
+    if problems.is_empty() && !senders.iter().any(|(name, _)| is_heard(shared, &report, name)) {
+        problems.push(format!(
+            "No Watchdog alert has arrived since the router started {} ago, so it cannot tell whether alerts would.",
+            ago(Duration::from_secs(report.running_seconds))
+        ));
+    }
+    problems
+}
+
+/// Whether a sender that is not silent is known to work: it has just sent something, or its silence would be noticed.
+fn is_heard(shared: &Shared, report: &Report, name: &str) -> bool {
+    report.sender(name).is_some_and(|sender| {
+        let is_watched =
+            sender.watchdog_age_seconds.is_some() || shared.engine().policy().silent_after.contains_key(name);
+        sender.webhook_age_seconds.is_some_and(|age| is_watched || age < FRESH_SECONDS)
+    })
+}
+
+/// Whether a sender has ever sent a webhook. The engine also lists one that is only expected.
+fn has_sent(shared: &Shared, name: &str) -> bool {
+    let engine = shared.engine();
+    !engine.receivers(name).is_empty() || !engine.policy().silent_after.contains_key(name)
+}
+
+/// The section of the status page.
+pub(super) fn table(shared: &Shared) -> String {
+    let (now, report) = (shared.clock.now(), shared.arrived());
+    let mut states = BTreeMap::new();
+    for (name, status) in shared.senders() {
+        let last = format!("{} ago", ago(now.since(status.last_webhook_at)));
+        let state = match (has_sent(shared, &name), status.silent) {
+            (false, _) => ("bad", "never".to_owned()),
+            (true, true) => ("bad", last),
+            (true, false) if is_heard(shared, &report, &name) => ("good", last),
+            (true, false) => ("soft", last),
+        };
+        states.insert(name, state);
+    }
+    for (name, refused) in refusals::shown(&report) {
+        let words =
+            format!("refused {} ago, {} in a row", ago(Duration::from_secs(refused.age_seconds)), refused.count);
+        states.insert(name.to_owned(), ("bad", words));
+    }
+    let row = |(name, (class, words)): (&String, &(&str, String))| {
+        format!(
+            "<tr><th scope=\"row\">{}</th><td data-name=\"Last webhook\" class=\"{class}\">{words}</td></tr>",
+            escape(name)
+        )
+    };
+    let rows: String = states.iter().map(row).collect();
+    if rows.is_empty() {
+        return "<h2>Senders</h2><p class=\"empty\">No webhook has arrived yet. Point Alertmanager's webhook at \
+                <code>/v1/alertmanager</code>.</p>"
+            .into();
+    }
+    format!("<h2>Senders</h2><table><thead><tr><th>Name<th>Last webhook</tr></thead><tbody>{rows}</tbody></table>")
+}

@@ -1,0 +1,77 @@
+//! Gives the tiles the colours of the alerts that Prometheus has.
+//!
+//! `ALERTS` lists those that fire, and the pending ones of other projects and of the rule files of 0.1.0. Later rule files keep an
+//! alert firing while its data is missing, and record the state of each fault, also of one that does not fire yet.
+
+use std::collections::BTreeMap;
+
+use gjallarhorn_engine::{Labels, Severity, Timestamp};
+
+use super::tiles::{KNOWN_FOR, Kind, Places, Series, State, Tile};
+use crate::pages::runbooks;
+
+/// The three have different labels, so `or` keeps all series.
+pub(super) const QUERY: &str = "ALERTS or gjallarhorn:alert:state or gjallarhorn:alert:last_seen";
+/// The labels that only some of the three have.
+const BOOKKEEPING: [&str; 5] = ["__name__", "alertstate", "alert_state", "alert_id", "alert_group"];
+
+/// What the three say about one alert.
+#[derive(Debug, Default)]
+struct Fault {
+    fires: bool,
+    is_pending: bool,
+    has_no_data: bool,
+    /// When it was last seen, and when Prometheus was asked, in seconds.
+    last_seen: Option<(f64, f64)>,
+}
+
+/// Colours the tiles by the response to [`QUERY`].
+pub(super) fn judge(tiles: &mut Places, response: &[Series]) {
+    for (labels, fault) in faults(response) {
+        let state = match Severity::of(&labels) {
+            Severity::Info => continue,
+            _ if fault.has_no_data => State::Unknown,
+            Severity::Critical if fault.fires => State::Critical,
+            _ if fault.fires || fault.is_pending => State::Warning,
+            _ => continue,
+        };
+        // A thing that was removed on purpose leaves the tiles as its numbers do. Its alert stays until a person closes it.
+        if fault.has_no_data && fault.last_seen.is_some_and(|(seen, now)| now - seen > f64::from(KNOWN_FOR)) {
+            continue;
+        }
+        let Some(tile) = tile_of(tiles, &labels, &fault) else { continue };
+        tile.state = tile.state.max(state);
+        if let Some((seen, _)) = fault.last_seen.filter(|(seen, _)| fault.has_no_data && seen.is_finite()) {
+            let seen = Timestamp((seen * 1000.0) as i64);
+            tile.no_data_since = Some(tile.no_data_since.map_or(seen, |other| other.min(seen)));
+        }
+    }
+}
+
+fn faults(response: &[Series]) -> BTreeMap<Labels, Fault> {
+    let mut faults: BTreeMap<Labels, Fault> = BTreeMap::new();
+    for Series { metric, value: (now, value) } in response {
+        let mut labels = metric.clone();
+        labels.retain(|name, _| !BOOKKEEPING.contains(&name.as_str()));
+        let fault = faults.entry(labels).or_default();
+        match metric.get("alertstate").or(metric.get("alert_state")).map(String::as_str) {
+            Some("firing") => fault.fires = true,
+            Some("pending" | "fault") => fault.is_pending = true,
+            Some("no_data") => fault.has_no_data = true,
+            Some(_) => {}
+            None => fault.last_seen = value.parse().ok().map(|seen| (seen, *now)),
+        }
+    }
+    faults
+}
+
+/// The tile that an alert is about: a pool, cluster or backup, otherwise the host. A shipped alert that fires and has none gets its own.
+fn tile_of<'a>(tiles: &'a mut Places, labels: &Labels, fault: &Fault) -> Option<&'a mut Tile> {
+    let place = |kind: Kind| Some((kind, kind.place(labels)?));
+    let kinds = [Kind::Pool, Kind::Cluster, Kind::Backup, Kind::Host];
+    if let Some(key) = kinds.into_iter().filter_map(place).find(|key| tiles.contains_key(key)) {
+        return tiles.get_mut(&key);
+    }
+    let key = place(Kind::Alert).filter(|(_, (name, _))| fault.fires && runbooks::path(name).is_some())?;
+    Some(tiles.entry(key.clone()).or_insert_with(|| Tile::empty(key)))
+}
