@@ -78,7 +78,10 @@ fn a_wrong_token_is_refused_before_the_body_is_read() -> Result<()> {
         b"POST /v1/alertmanager HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 1000000\r\n\r\n",
     )?;
     assert_eq!(http::receive(&mut stream)?.status, 401, "answered although the body never came");
-    never("a message of a stranger", Duration::from_secs(2), || peer.messages().pop())
+    peer.wait_for_message("word of the refusal", DEFAULT_TIMEOUT, |message| {
+        message.content().contains("token is refused")
+    })?;
+    never("a message of a stranger", Duration::from_secs(2), || peer.messages().into_iter().nth(1))
 }
 
 #[test]
