@@ -156,6 +156,7 @@ impl Group {
         let optional =
             [&mut self.closed_at, &mut self.reminded_at, &mut self.maintenance_until, &mut self.acknowledged_at];
         optional.into_iter().chain([&mut self.review_at]).flatten().for_each(shift);
+        self.refused.iter_mut().for_each(|refused| shift(&mut refused.retry_at));
         self.timeline.iter_mut().for_each(|entry| shift(&mut entry.at));
         for alert in &mut self.alerts {
             shift(&mut alert.received_at);

@@ -16,6 +16,8 @@ use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Labels, Status};
 
+/// An alert that begins later than this after a restart of Prometheus was not merely pending again.
+const LONGEST_FOR: Duration = Duration::from_secs(3600);
 /// How long Alertmanager keeps an alert that Prometheus no longer sends.
 const EXPIRY: Duration = Duration::from_secs(240);
 
@@ -137,12 +139,14 @@ impl<'a> Reader<'a> {
 
     /// Whether an alert with another start is the known firing. Without evidence, its end may have been missed while it was silenced.
     fn is_same_firing(&self, sent: &Alert, known: &TrackedAlert) -> bool {
-        let was_interrupted =
-            || self.heartbeats.watch(known) && self.heartbeats.steady(known, self.at).next().is_none();
+        let is_disturbed = || self.heartbeats.watch(known) && self.heartbeats.steady(known, self.at).next().is_none();
+        let began_with =
+            |back_at: Timestamp| back_at > known.senders_start() && sent.starts_at.since(back_at) < LONGEST_FOR;
+        let has_restarted = || self.heartbeats.running(known).filter_map(|heartbeat| heartbeat.back_at).any(began_with);
         let is_later = sent.starts_at > known.key.starts_at;
         Evidence::of(sent).is_some()
             || sent.starts_at == known.senders_start()
-            || (is_later && (known.doubt().is_some() || was_interrupted()))
+            || (is_later && (known.doubt().is_some() || is_disturbed() || has_restarted()))
     }
 }
 

@@ -34,9 +34,12 @@ impl State {
             let until = self.maintenance_until(group, at);
             (until != group.maintenance_until).then(|| (id.clone(), until))
         });
-        for (id, until) in changed.collect::<Vec<(GroupId, Option<Timestamp>)>>() {
-            self.update_group(context.policy, &id, |group| group.maintenance_until = until);
-            self.review_inhibited_by(context, &id);
+        let changed: Vec<(GroupId, Option<Timestamp>)> = changed.collect();
+        for (id, until) in &changed {
+            self.update_group(context.policy, id, |group| group.maintenance_until = *until);
+        }
+        for (id, _) in &changed {
+            self.review_inhibited_by(context, id);
         }
     }
 

@@ -7,6 +7,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::names::AlertKey;
+use crate::state::certainty::Ending;
 use crate::state::history::HistoryByAlert;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, TrackedAlert};
@@ -52,6 +53,9 @@ impl Merge {
             }
             Effect::Supersede(index) | Effect::EndUnseen(index) => {
                 group.alerts[index].resolve(self.at, alert.starts_at);
+                if alert.status == Status::Firing {
+                    group.alerts[index].certainty_mut().ending = Ending::NoLongerReported;
+                }
                 self.add(group, alert);
             }
             Effect::New => self.add(group, alert),

@@ -107,6 +107,8 @@ impl State {
     fn delivered(&mut self, context: &mut Context<'_>, notification: &Notification, message: Option<MainMessage>) {
         let target = &notification.attempt.target;
         let recovered = self.target_states.get_mut(target).is_some_and(|state| state.record_success(context.at));
+        let is_heard =
+            notification.announces() && context.policy.targets.get(target).is_some_and(|target| !target.silent);
         for notified in &notification.groups {
             let reason = format!("attempt {}: {}", notification.attempt, notification.kind.description());
             let decision = context.log.record(DecisionKind::Delivered, reason);
@@ -114,6 +116,9 @@ impl State {
         }
         self.update_groups(context.policy, notification, |group, notified| {
             group.record_delivery(context.at, notification, notified, message.clone());
+            if is_heard {
+                group.heard_revision = group.heard_revision.max(notified.revision);
+            }
         });
         if recovered {
             // Notifications that failed during the outage may now be sent at once.
@@ -178,7 +183,11 @@ impl State {
             for notified in &notification.groups {
                 if notification.announces() {
                     let policy = context.policy;
-                    self.update_group(policy, &notified.group, |group| group.fall_back(notified, policy));
+                    let retry_at = self.knows_unknown.then(|| context.at.after(retry::REFUSED_CRITICAL));
+                    self.update_group(policy, &notified.group, |group| {
+                        group.fall_back(notified, policy);
+                        retry_at.into_iter().for_each(|at| group.retry_refused_at(at));
+                    });
                 }
                 self.dead_letter(context, &notified.group, target, reason);
             }
@@ -282,9 +291,12 @@ impl Group {
         }
         // An alert that fires again needs another message about its end.
         delivery.end_sent &= !(open && notification.announces());
-        delivery.announced_revision = delivery.announced_revision.max(notified.revision);
         delivery.sent_at = Some(at);
-        delivery.sent_severity = delivery.sent_severity.max(Some(notified.severity));
+        // What stands in for an edit makes no sound either.
+        if !matches!(notification.kind, Kind::Repost | Kind::Digest(Digest::Changes)) {
+            delivery.announced_revision = delivery.announced_revision.max(notified.revision);
+            delivery.sent_severity = delivery.sent_severity.max(Some(notified.severity));
+        }
         // A digest has a subject of its own, so it cannot begin the thread of one group.
         if notification.can.thread && !matches!(notification.kind, Kind::Digest(_)) {
             delivery.thread_root.get_or_insert_with(|| notification.seed.clone());

@@ -1,13 +1,16 @@
-//! Decides when a repeated webhook becomes a reminder.
+//! Decides when a reminder is due: after a repeated webhook, or because nobody has heard of a critical alert.
 
 use std::time::Duration;
 
 use super::Context;
 use crate::decision::DecisionKind;
+use crate::event::Suppression;
 use crate::names::GroupId;
 use crate::policy::Severity;
 use crate::state::Group;
+use crate::state::group::Refused;
 use crate::text::duration;
+use crate::time::Timestamp;
 
 /// How long "I'm on it" holds reminders back.
 const ACKNOWLEDGED: Duration = Duration::from_secs(24 * 3600);
@@ -33,11 +36,42 @@ impl Group {
         if elapsed < interval - interval / 10 || is_quiet {
             return;
         }
-        self.record_change(at);
-        self.reminder_revision = self.revision;
-        self.reminded_at = Some(at);
+        self.remind(at);
         let why = if webhook_reason.is_empty() { "the sender repeats it" } else { webhook_reason };
         let reason = format!("the last message was {} ago, and {why}", duration(elapsed));
         context.log.record(DecisionKind::Reminded, reason).group(id).alerts([]);
+    }
+
+    fn remind(&mut self, at: Timestamp) {
+        self.record_change(at);
+        (self.reminder_revision, self.reminded_at) = (self.revision, Some(at));
+    }
+
+    /// A message was refused for good. If it was about a critical alert, that is reviewed at `retry_at`.
+    pub(super) fn retry_refused_at(&mut self, retry_at: Timestamp) {
+        let critical = self.uninhibited().filter(|alert| alert.severity == Severity::Critical);
+        if let Some(revision) = critical.map(|alert| alert.fired_revision).max() {
+            self.refused = Some(Refused { revision, retry_at });
+            self.review_at = self.review_at.into_iter().chain([retry_at]).min();
+        }
+    }
+
+    /// Makes a reminder due if no target has accepted what one refused.
+    pub(super) fn remind_if_refused(&mut self, context: &mut Context<'_>, id: &GroupId) {
+        let Some(refused) = self.refused.take_if(|refused| refused.retry_at <= context.at) else { return };
+        let is_unheard = self.heard_revision < refused.revision && !self.is_acknowledged();
+        if !self.open || self.severity() < Severity::Critical || !is_unheard {
+            return;
+        }
+        if let Some(Suppression::Silenced(until)) = self.suppression.filter(|silence| silence.lasts(context.at)) {
+            self.refused = Some(Refused { retry_at: until, ..refused });
+            return;
+        }
+        self.remind(context.at);
+        context
+            .log
+            .record(DecisionKind::Reminded, "it was refused, and no target has accepted it")
+            .group(id)
+            .alerts([]);
     }
 }

@@ -230,6 +230,7 @@ impl Group {
         if self.unknown().any(is_unrepeated) && !is_silenced {
             self.remind_if_due(context, id, "there is still no data");
         }
+        self.remind_if_refused(context, id);
         self.review_at = self.next_review(heartbeats, context.at);
     }
 
@@ -240,6 +241,6 @@ impl Group {
             let settled = heartbeats.running(alert).filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
             waits.into_iter().chain(settled).chain([at.after(REVIEW)]).filter(|time| *time > at).min()
         };
-        self.firing().filter_map(times).min()
+        self.firing().filter_map(times).chain(self.refused.map(|refused| refused.retry_at)).min()
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::pending::{Pending, Unaccepted, pending};
+use super::pending::{Pending, Unaccepted, announcement, pending};
 use crate::names::TargetName;
 use crate::notification::{Digest, Kind};
 use crate::policy::Policy;
@@ -29,7 +29,7 @@ pub(crate) fn pending_or_fallback(
     let mut unaccepted: Option<Unaccepted> = None;
     for other in group.delivery_states.keys().filter(is_regular) {
         let other_state = target_states.get(other)?;
-        let waiting = pending(group, other, policy, other_state).filter(|pending| pending.kind.is_new_alert())?;
+        let waiting = announcement(group, other, policy, other_state)?;
         if unaccepted.as_ref().is_none_or(|unaccepted| unaccepted.since < waiting.since) {
             let reason = other_state.stop_reason.as_ref().or(other_state.failure_reason.as_ref());
             let reason = reason.map_or("not delivered", String::as_str);

@@ -275,7 +275,9 @@ fn seed(kind: Kind, first: &Candidate<'_>, delivery: &DeliveryState, target: &Ta
         }
         Kind::Reminder => group.reminder_revision,
         Kind::Resolved | Kind::Digest(Digest::Resolved) => group.state_revision,
-        Kind::Data | Kind::Digest(Digest::Changes) => delivery.data_sent_at.map_or(announced, |at| at.0.unsigned_abs()),
+        Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes) => {
+            delivery.data_sent_at.map_or(delivery.sent_revision, |at| at.0.unsigned_abs())
+        }
         _ => announced,
     };
     let [episode, revision] = [group.episode, revision].map(|number| number.to_string());

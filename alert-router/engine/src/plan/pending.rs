@@ -87,6 +87,26 @@ pub(crate) fn pending(
     policy: &Policy,
     target_state: &TargetState,
 ) -> Option<Pending> {
+    find(group, target, policy, target_state, true)
+}
+
+/// The message with a sound that `target` must still be sent, also if an edit comes before it.
+pub(super) fn announcement(
+    group: &Group,
+    target: &TargetName,
+    policy: &Policy,
+    target_state: &TargetState,
+) -> Option<Pending> {
+    find(group, target, policy, target_state, false).filter(|pending| pending.kind.is_new_alert())
+}
+
+fn find(
+    group: &Group,
+    target: &TargetName,
+    policy: &Policy,
+    target_state: &TargetState,
+    with_edits: bool,
+) -> Option<Pending> {
     let &Target { can, silent, .. } = policy.targets.get(target)?;
     group.delivery_states.contains_key(target).then_some(())?;
     let nothing_sent = DeliveryState::default();
@@ -97,6 +117,7 @@ pub(crate) fn pending(
         (false, open) if group.is_inhibited() && (open || delivery.unknown_seed.is_none()) => None,
         (false, true) => first_message(group, policy, target_state).map(hold),
         (false, false) => resolved_before_sent(group, policy).map(hold),
+        (true, true) if !with_edits => new_message(group, delivery, false).map(hold),
         (true, true) => update(group, delivery, can, policy, hold),
         (true, false) => end(group, delivery, can, policy),
     }?;

@@ -20,6 +20,8 @@ const SUSPECT_MESSAGE: [u64; 4] = [60, 120, 300, 600];
 const MAX_HINT: Duration = Duration::from_secs(900);
 /// How long a new critical alert waits for a stopped target. A storm must not become a storm of invalid requests.
 pub(crate) const STOPPED_CRITICAL: Duration = Duration::from_secs(60);
+/// After how long a critical alert is sent again that was refused for good, if no other target has accepted it.
+pub(crate) const REFUSED_CRITICAL: Duration = Duration::from_secs(1800);
 /// How long a target is stopped that no longer exists or refuses the credential.
 pub(crate) const STOPPED: Duration = Duration::from_secs(3600);
 

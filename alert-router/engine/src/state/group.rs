@@ -65,7 +65,13 @@ pub(crate) struct Group {
     /// The ledger says that it is unknown.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) was_unknown: bool,
-    /// When its alerts that are in doubt are reviewed next.
+    /// The last revision that a target has accepted with a sound.
+    #[serde(default)]
+    pub(crate) heard_revision: u64,
+    /// When a critical alert that was refused for good, and that nobody has heard of, is sent again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) refused: Option<Refused>,
+    /// When it is reviewed next: its alerts that are in doubt, or what was refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) review_at: Option<Timestamp>,
     pub(crate) changed_at: Timestamp,
@@ -83,6 +89,14 @@ pub(crate) struct Group {
     pub(crate) delivery_states: BTreeMap<TargetName, Box<DeliveryState>>,
     /// Firings of the last day, in the order in which they were received.
     pub(crate) history: Vec<Firing>,
+}
+
+/// A message about a critical alert that a target has refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Refused {
+    /// The revision from which on a message contains it.
+    pub(crate) revision: u64,
+    pub(crate) retry_at: Timestamp,
 }
 
 /// An entry of the timeline.

@@ -7,7 +7,11 @@
 //! - every critical that fires is in a message about something that fires: its own, or that of the alert that explains it;
 //! - the clock, once it was told, has nothing left to do until later;
 //! - checkpoint and journal make the same engine, byte for byte; every table keeps its bound.
+//!
+//! `faults` judges the messages by what is really wrong, behind a Prometheus and an Alertmanager that fail.
 
+mod chain;
+mod faults;
 mod journal;
 mod peer;
 mod sender;

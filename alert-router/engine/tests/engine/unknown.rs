@@ -411,3 +411,11 @@ fn a_watchdog_that_only_the_api_has_ends_an_alert_and_is_no_heartbeat() {
     house.world.apply(&Event::Reported { source: "am".to_owned(), watchdog });
     assert_eq!(house.pass(100 * HOUR).marks(), "✅ ✅");
 }
+
+#[test]
+fn the_events_of_an_earlier_release_are_replayed_as_it_applied_them() {
+    let mut house = House::new(policy());
+    house.world.engine.believe_every_end();
+    house.send(&suspended()).pass(10).take();
+    assert_eq!(house.send(&over(&suspended())).marks(), "✅ ✅");
+}
