@@ -73,7 +73,7 @@ impl State {
         let targets: Vec<TargetName> = unsent.map(|(target, _)| target.clone()).collect();
         let reason = format!("it is resolved and could not be sent within {}", duration(context.policy.give_up_after));
         for target in targets {
-            self.dead_letter(context, id, &target, &reason);
+            self.dead_letter(context, id, &target, &reason, false);
         }
     }
 
@@ -96,8 +96,16 @@ impl State {
         self.update_inhibitions(context, id, u64::MAX);
     }
 
-    /// Gives up the notifications about a group for one target. Later changes are sent again.
-    pub(super) fn dead_letter(&mut self, context: &mut Context<'_>, id: &GroupId, target: &TargetName, reason: &str) {
+    /// Gives up the notifications about a group for one target. Later changes are sent again. If it `is_edit`, or stands in
+    /// for one, a message with a sound that waits behind it is not given up.
+    pub(super) fn dead_letter(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &GroupId,
+        target: &TargetName,
+        reason: &str,
+        is_edit: bool,
+    ) {
         self.update_group(context.policy, id, |group| {
             let sent_revision = group.delivery_state(target).map_or(0, |delivery| delivery.sent_revision);
             let alerts = group.unsent_alerts(sent_revision);
@@ -107,9 +115,11 @@ impl State {
             let delivery = group.delivery_state_mut(target);
             delivery.shows_unknown = is_unknown;
             delivery.sent_revision = revision;
-            delivery.announced_revision = revision;
             delivery.end_sent = !open;
-            delivery.sent_severity = delivery.sent_severity.max(Some(severity));
+            if !(open && is_edit) {
+                delivery.announced_revision = revision;
+                delivery.sent_severity = delivery.sent_severity.max(Some(severity));
+            }
             delivery.failures = Failures::default();
         });
     }

@@ -189,7 +189,7 @@ impl State {
                         retry_at.into_iter().for_each(|at| group.retry_refused_at(at));
                     });
                 }
-                self.dead_letter(context, &notified.group, target, reason);
+                self.dead_letter(context, &notified.group, target, reason, notification.is_edit());
             }
             return;
         }
@@ -292,8 +292,7 @@ impl Group {
         // An alert that fires again needs another message about its end.
         delivery.end_sent &= !(open && notification.announces());
         delivery.sent_at = Some(at);
-        // What stands in for an edit makes no sound either.
-        if !matches!(notification.kind, Kind::Repost | Kind::Digest(Digest::Changes)) {
+        if !notification.is_edit() {
             delivery.announced_revision = delivery.announced_revision.max(notified.revision);
             delivery.sent_severity = delivery.sent_severity.max(Some(notified.severity));
         }
@@ -308,6 +307,11 @@ impl Group {
 }
 
 impl Notification {
+    /// Whether it is an edit, or a silent message in the place of one.
+    const fn is_edit(&self) -> bool {
+        matches!(self.kind, Kind::Edit | Kind::Repost | Kind::Data | Kind::Digest(Digest::Changes))
+    }
+
     /// Whether it only says that data is missing or back. That announces no alert, and does not postpone a reminder.
     fn is_about_data(&self) -> bool {
         self.kind == Kind::Data || (self.kind == Kind::Digest(Digest::Changes) && !self.can.edit)

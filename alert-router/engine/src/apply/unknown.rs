@@ -16,6 +16,8 @@ use crate::webhook::evidence::{Finding, Report};
 
 /// How long the end of an alert without evidence waits for the end of the Watchdog alert.
 const END_WAIT: Duration = Duration::from_secs(115);
+/// An alert expires at least so long after its Prometheus has stopped, which sends it about every 75 seconds.
+const STOPPED_BEFORE: Duration = Duration::from_secs(150);
 /// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.
 const RESTORED_WITHIN: Duration = Duration::from_secs(3600);
 /// The Watchdog alert may be one evaluation behind other rules.
@@ -205,6 +207,7 @@ fn end_of_lost(
     let dropped_at = alert.certainty.as_ref()?.dropped_at.unwrap_or(at);
     let was_alive = |heartbeat: &&Heartbeat| match heartbeat.evaluated {
         Some(evaluated) if evaluated > dropped_at => true,
+        Some(evaluated) if heartbeats.are_frequent && evaluated.after(STOPPED_BEFORE) < dropped_at => false,
         _ => at.since(doubt.noticed_at) >= END_WAIT,
     };
     let heartbeat = heartbeats.steady(alert, at).find(was_alive)?;

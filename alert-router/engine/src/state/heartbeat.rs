@@ -1,6 +1,7 @@
 //! The Watchdog alerts of a sender, one for each Prometheus behind it. They show whether an alert can have ended because its
 //! Prometheus stopped.
 
+use std::ops::Range;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -14,6 +15,8 @@ use crate::webhook::{Alert, Status};
 
 /// How long Prometheus must run until an alert that it forgot fires again. It restores a `for` of ten minutes or more.
 pub(crate) const LONG_ENOUGH: Duration = Duration::from_secs(15 * 60);
+/// The intervals of a frequent Watchdog alert. A shorter one is that between the copies of two Alertmanagers.
+const FREQUENT: Range<Duration> = Duration::from_secs(45)..Duration::from_secs(200);
 /// The most Watchdog alerts of one sender that are stored.
 const MAX_HEARTBEATS: usize = 16;
 /// A Watchdog alert that is overdue for this long was removed.
@@ -73,6 +76,8 @@ impl Heartbeat {
 pub(crate) struct Heartbeats {
     /// Each with whether it still arrives.
     all: Vec<(Heartbeat, bool)>,
+    /// They arrive every few minutes, so it is possible to wait for the next.
+    pub(crate) are_frequent: bool,
 }
 
 impl Heartbeats {
@@ -91,8 +96,12 @@ impl Heartbeats {
 
     /// Those that run, and have done so since the alert began or for long enough.
     pub(crate) fn steady<'a>(&'a self, alert: &'a TrackedAlert, at: Timestamp) -> impl Iterator<Item = &'a Heartbeat> {
-        let is_settled = move |back_at: Timestamp| alert.senders_start() >= back_at || at.since(back_at) >= LONG_ENOUGH;
-        self.running(alert).filter(move |heartbeat| heartbeat.back_at.is_none_or(is_settled))
+        self.running(alert).filter(move |heartbeat| {
+            let ran_until = if self.are_frequent { heartbeat.arrived_at } else { at };
+            heartbeat
+                .back_at
+                .is_none_or(|back_at| alert.senders_start() >= back_at || ran_until.since(back_at) >= LONG_ENOUGH)
+        })
     }
 }
 
@@ -102,7 +111,10 @@ impl SenderState {
         let timeout = self.watchdog_timeout(policy);
         let recent = self.heartbeats.iter().filter(|known| at.since(known.arrived_at) < timeout + REMOVED_AFTER);
         let runs = |known: &Heartbeat| !known.has_ended && at.since(known.arrived_at) < timeout;
-        Heartbeats { all: recent.map(|known| (known.clone(), runs(known))).collect() }
+        let mut intervals =
+            self.watchdogs.iter().zip(self.watchdogs.iter().skip(1)).map(|(one, next)| next.since(*one));
+        let are_frequent = intervals.any(|interval| FREQUENT.contains(&interval));
+        Heartbeats { all: recent.map(|known| (known.clone(), runs(known))).collect(), are_frequent }
     }
 
     /// Records a Watchdog alert, firing or resolved. Returns it if it fires and is no late copy.

@@ -389,3 +389,21 @@ fn an_alert_that_joined_during_a_maintenance_rings_after_a_silent_message() {
 fn another_projects_alert_outlasts_a_reboot() {
     run(false, false, &[Step::Target(0, Answer::Later), Step::Flip(5), Step::Wait(8), Step::Reboot(0)]);
 }
+
+/// The edit was given up, and with it the ring that waited for the end of the maintenance.
+#[test]
+fn a_refused_edit_takes_no_ring_with_it() {
+    let steps =
+        [Step::Flip(0), Step::Wait(1), Step::Maintenance(0, 20), Step::Target(0, Answer::Refuses), Step::Flip(1)];
+    run(true, false, &steps);
+}
+
+/// Alertmanager stopped soon after a reboot, so nothing showed that the alert was not merely pending.
+#[test]
+fn time_alone_does_not_show_that_prometheus_has_run_long_enough() {
+    run(
+        false,
+        true,
+        &[Step::Flip(5), Step::Wait(8), Step::Reboot(4), Step::Wait(2), Step::Alertmanager, Step::Wait(45)],
+    );
+}
