@@ -41,6 +41,8 @@ const EXCUSED: &[(&str, &str, &str)] = &[
     ),
     ("gjallarhorn-quorum", "quorum_store_db_bytes", "it is read from that snapshot"),
     ("gjallarhorn-quorum", "quorum_ha_reason", "the cluster is healthy; `shown` has one that is not"),
+    ("gjallarhorn-watching", "min_over_time(gjallarhorn_source_up", "no source fails; `shown` has some that do"),
+    ("gjallarhorn-zfs", "node_zfs_arc_size", "node_exporter is on no host with a pool; in `shown` it is"),
 ];
 
 /// The control group of the service that runs dqlite, and the content of its files.

@@ -4,7 +4,7 @@
 //! start of a line of [`Moment::read`]. Lines of one panel must be in that order, and begin with the first.
 
 use anyhow::{Context, Result};
-use gjallarhorn_suite::dashboards::queries::{self, PanelQuery};
+use gjallarhorn_suite::dashboards::queries;
 use gjallarhorn_suite::dashboards::reading::Moment;
 use serde_json::Value;
 
@@ -19,6 +19,14 @@ const SITUATIONS: [(&str, &str, u64, &[&str]); 6] = [
     ("all down", include_str!("situations/all-down.txt"), 900, &["<green>"]),
     // Stored samples have no stale markers, as after a restart of Prometheus: the healthy values are still found.
     ("just down", include_str!("situations/all-down.txt"), 120, &["<green>"]),
+];
+/// Graphs that must have a value: in which situation, a part of their query, and about which host. The window of a rate must hold
+/// two scrapes, and `le` may be `80.0`.
+const GRAPHS: [(&str, &str, &str); 4] = [
+    ("healthy", "rate(rpi_throttle_active_seconds_total", "pi-1"),
+    ("healthy", "rpi_soc_temperature_sampled_celsius_bucket", "pi-2"),
+    ("healthy", "node_zfs_arc_size", "odin"),
+    ("unreadable", "min_over_time(gjallarhorn_source_up", "nas"),
 ];
 /// The shortest and the longest time between two scrapes, in seconds.
 const INTERVALS: [u64; 2] = [15, 120];
@@ -35,11 +43,9 @@ fn every_dashboard_says_what_is_known_and_what_is_not() -> Result<()> {
         for (((name, file, _, forbidden), interval), end) in cases.iter().zip(&stored.ends) {
             let shown = end.read(&dashboard)?;
             let coloured = shown.iter().filter(|line| forbidden.iter().any(|colour| line.contains(colour))).cloned();
-            let found = coloured.chain(differences(&expected(file, uid), &shown));
+            let found =
+                coloured.chain(differences(&expected(file, uid), &shown)).chain(empty_graphs(&dashboard, name, *end)?);
             findings.extend(found.map(|finding| format!("{uid}, {name}, every {interval} s: {finding}")));
-            if *name == "healthy" {
-                findings.extend(empty_rates(&dashboard, *end)?);
-            }
         }
     }
     assert!(findings.is_empty(), "{}", findings.join("\n"));
@@ -62,13 +68,14 @@ fn differences(expected: &[&str], shown: &[String]) -> Vec<String> {
     expected.iter().enumerate().filter_map(differs).chain(nothing).collect()
 }
 
-/// The panels about boards whose rates have no value. The window of a rate must hold two scrapes, and `le` may be `80.0`.
-fn empty_rates(dashboard: &Value, end: Moment) -> Result<Vec<String>> {
-    let is_rate = |query: &PanelQuery| query.raw.contains("$__rate_interval") && query.raw.contains("rpi_");
+/// The queries of [`GRAPHS`] that draw nothing about their host.
+fn empty_graphs(dashboard: &Value, situation: &str, end: Moment) -> Result<Vec<String>> {
     let mut empty = Vec::new();
-    for query in queries::panels(dashboard).into_iter().filter(is_rate) {
-        if !end.has_number(&format!("({}) and on (instance) up{{instance=\"pi-2\"}}", query.expr))? {
-            empty.push(format!("{}: no line", query.place));
+    for query in queries::panels(dashboard) {
+        for (_, _, host) in GRAPHS.iter().filter(|(name, part, _)| *name == situation && query.raw.contains(part)) {
+            if !end.has_number(&format!("({}) and on (instance) up{{instance=\"{host}\"}}", query.expr))? {
+                empty.push(format!("{}: nothing is drawn", query.place));
+            }
         }
     }
     Ok(empty)
