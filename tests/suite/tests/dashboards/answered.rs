@@ -115,13 +115,17 @@ impl Scraped {
         seen.with_context(|| shown.join("\n"))
     }
 
-    /// The real exporters have sources that their machines lack, and those are no gaps. One exporter that stops is.
+    /// The real exporters have sources that their machines lack, and those are no gaps. One exporter that stops is, and the rules
+    /// remember its alert.
     fn check_gaps(&mut self) -> Result<()> {
         for name in ["zfs", "pi", "node", "quorum", "backup"] {
             self.wait_until_shown(&format!("gjallarhorn-{name}"), &["Exporters: fresh data <green> | all hosts"])?;
         }
         self.wait_until_shown("gjallarhorn-zfs", &["Problems: Damaged files 0 <green>"])?;
+        self.wait_until_shown("gjallarhorn-house", &["Alerts: warning <orange> | ZfsPoolDegraded | disk-gone tank"])?;
         self.machines[DEGRADED].1.terminate(DEFAULT_TIMEOUT)?;
+        let alert = "Alerts: no data <grey> | ZfsPoolDegraded | disk-gone tank | warning";
+        self.wait_until_shown("gjallarhorn-house", &[alert])?;
         let grey = [
             "Exporters: exporter down <red> | disk-gone",
             "Problems: Damaged files no data <grey>",
