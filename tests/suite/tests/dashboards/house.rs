@@ -1,7 +1,5 @@
 //! A small house in several situations, as the stored samples of a real Prometheus. The pages are the golden files of the exporters.
 
-#![expect(clippy::disallowed_methods, reason = "the samples are written to files for promtool")]
-
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::time::Duration;
