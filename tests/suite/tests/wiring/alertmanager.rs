@@ -1,7 +1,7 @@
 //! Mistakes between Alertmanager and the router, with a version that shows its URLs and with one that hides them.
 
 use anyhow::Result;
-use gjallarhorn_rig::chain::{Router, Wiring};
+use gjallarhorn_rig::chain::{Alertmanager, Router, Wiring};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::free_port;
 use gjallarhorn_rig::wait::DEFAULT_TIMEOUT;
@@ -71,6 +71,13 @@ fn alerts_that_go_another_way(version: Version) -> Result<()> {
     stack.tells(0, &["not checked: these alerts may go only to `old`, which depends on pool=\"usb\"", "not proven"])?;
     load(&[(ROUTES, &first("{matchers: [alertname=Watchdog], receiver: old}")), (RECEIVERS, &old)])?;
     stack.tells(1, &["`Watchdog` goes to `old` and not to this router", "receiver: gjallarhorn\n"])?;
+    let night = format!("\ntime_intervals: [{{name: night, time_intervals: [{{years: ['2001']}}]}}]{RECEIVERS}");
+    let held = first("{matchers: [severity=critical], mute_time_intervals: [night]}");
+    load(&[(ROUTES, &held), (RECEIVERS, &night)])?;
+    stack.until_told(
+        0,
+        &["warning: Alertmanager holds critical alerts back at some hours, by the time interval `night`"],
+    )?;
     load(&[("      repeat_interval: 1s\n", "")])?;
     stack.tells(1, &["`Watchdog` is repeated only every 4 h"])?;
     load(&[("        http_config:", "        send_resolved: false\n        max_alerts: 5\n        http_config:")])?;
@@ -127,6 +134,24 @@ fn other_receivers_names_and_silences(version: Version) -> Result<()> {
     assert_eq!(output.matches("silence").count(), 1, "{output}");
     assert_eq!(silence("alertname", "Watchdog")?, 200);
     stack.until_told(1, &["`Watchdog` is silenced or inhibited"])?;
+    Ok(())
+}
+
+/// Both have the same Watchdog and the same receiver, so the router cannot tell their webhooks apart.
+#[test]
+#[ignore = "needs Prometheus and Alertmanager"]
+fn one_alertmanager_is_no_proof_for_another() -> Result<()> {
+    let stack = Stack::start(Version::Debian)?;
+    let second = Alertmanager::configured(&stack.alertmanager.good.replace("/token", "/no-token"))?;
+    let [first, second] = [stack.alertmanager.port, second.port].map(|port| format!("127.0.0.1:{port}"));
+    stack.prometheus.load(&[(&first, &format!("{first}', '{second}"))])?;
+    let config = read(&stack.router.config())?.replace(&first, &format!("{first}', 'http://{second}"));
+    std::fs::write(stack.router.config(), config)?;
+    let failed = format!("alertmanager {second}: failed: a Watchdog arrived");
+    stack.until_told(
+        1,
+        &[&format!("alertmanager {first}: {PROVEN}"), &failed, "all webhooks of this one have failed"],
+    )?;
     Ok(())
 }
 

@@ -88,10 +88,13 @@ fn missing(rules: &[&Rule]) -> Option<Finding> {
 
 /// Rule files of a release whose alerts end when their data is missing.
 fn old(groups: &[Group]) -> Option<Finding> {
+    let is_same = |alert: &Alert, rule: &Rule| {
+        alert.name == rule.name && alert.labels.get("severity") == rule.labels.get("severity")
+    };
     let is_old = |rule: &Rule| {
         rule.is_ours()
             && !has_evidence(&rule.annotations)
-            && ALERTS.iter().any(|alert| alert.name == rule.name && alert.has_evidence)
+            && ALERTS.iter().any(|alert| is_same(alert, rule) && alert.has_evidence)
     };
     let files: BTreeSet<&str> =
         groups.iter().filter(|group| group.rules.iter().any(is_old)).map(|group| group.file.as_str()).collect();

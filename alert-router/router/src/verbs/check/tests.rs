@@ -110,3 +110,37 @@ proptest! {
         let _ = (seconds(&text), address(&text), route(json!({"matchers": [text], "match_re": {"a": text}})));
     }
 }
+
+/// What is said of the shipped rules after `change`, which gets each as Prometheus lists it.
+fn judged(change: impl Fn(&mut Value)) -> Vec<String> {
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../rules/essential");
+    let mut groups = Vec::new();
+    for file in folder.read_dir().unwrap() {
+        let file: Value = gjallarhorn_service::config::load(&file.unwrap().path()).unwrap();
+        groups.extend(file["groups"].as_array().unwrap().iter().cloned());
+    }
+    for group in &mut groups {
+        group["interval"] = 120.into();
+        for rule in group["rules"].as_array_mut().unwrap() {
+            let (kind, key) = if rule["alert"].is_null() { ("recording", "record") } else { ("alerting", "alert") };
+            (rule["type"], rule["name"]) = (kind.into(), rule[key].clone());
+            change(rule);
+        }
+    }
+    let groups: Vec<_> = serde_json::from_value(groups.into()).unwrap();
+    super::rules::judge(&groups).into_iter().map(|finding| finding.what).collect()
+}
+
+#[test]
+fn the_shipped_rules_are_good_but_not_without_their_records_or_evidence() {
+    assert_eq!(judged(|_| ()), [""; 0]);
+    let without_records = judged(|rule| {
+        if rule["labels"]["alertname"] == "ZfsPoolSuspended" {
+            *rule = json!({});
+        }
+    });
+    assert!(without_records[0].contains("are not loaded: ZfsPoolSuspended. "), "{without_records:?}");
+    let old =
+        judged(|rule| drop(rule.get_mut("annotations").map(|all| all.as_object_mut().unwrap().remove("evidence"))));
+    assert!(old.len() == 1 && old[0].contains("of an older release"), "{old:?}");
+}
