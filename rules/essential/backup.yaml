@@ -43,10 +43,7 @@ groups:
         gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, target) backup_target_info
-        or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) (
-          backup_paused == 1
-          or backup_last_success_timestamp_seconds unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-        ),
+        or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) backup_paused == 1,
         "alert_state", "removed", "", ""
       )
     labels:
@@ -87,10 +84,7 @@ groups:
         gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
         unless on (job, instance, target) backup_target_info
-        or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) (
-          backup_paused == 1
-          or backup_last_success_timestamp_seconds unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-        ),
+        or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) backup_paused == 1,
         "alert_state", "removed", "", ""
       )
     labels:

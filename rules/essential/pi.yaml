@@ -26,7 +26,8 @@ groups:
         and gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
         and on (job, instance) (
           rpi_throttle_events_total{condition="under_voltage"}
-          or rpi_throttle_active{condition="under_voltage"}
+          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+          or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
         ),
         "alert_state", "clearing", "", ""
       )
@@ -34,7 +35,8 @@ groups:
         gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
         and on (job, instance) (
           rpi_throttle_events_total{condition="under_voltage"}
-          or rpi_throttle_active{condition="under_voltage"}
+          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+          or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
         ),
         "alert_state", "healthy", "", ""
       )
@@ -60,6 +62,7 @@ groups:
         )
         and on (job, instance) (
           rpi_throttle_active{condition=~"throttled|frequency_capped"}
+          and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
         ),
         "alert_state", "clearing", "", ""
       )
@@ -67,6 +70,7 @@ groups:
         gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"}
         and on (job, instance) (
           rpi_throttle_active{condition=~"throttled|frequency_capped"}
+          and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
         ),
         "alert_state", "healthy", "", ""
       )

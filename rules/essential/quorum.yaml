@@ -198,8 +198,11 @@ groups:
         )
         and on (job, instance, cluster) (
           quorum_store_writable and on (job, instance) quorum_raft_last_index
-          # Alone, a log is behind no other.
-          unless on (cluster) (count by (cluster) (quorum_raft_last_index) == 1 and on (cluster) quorum_voters > 1)
+          # A log is not in step only because the others are missing.
+          unless on (cluster) (
+            count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
+            and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
+          )
         ),
         "alert_state", "clearing", "", ""
       )
@@ -207,8 +210,11 @@ groups:
         gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
         and on (job, instance, cluster) (
           quorum_store_writable and on (job, instance) quorum_raft_last_index
-          # Alone, a log is behind no other.
-          unless on (cluster) (count by (cluster) (quorum_raft_last_index) == 1 and on (cluster) quorum_voters > 1)
+          # A log is not in step only because the others are missing.
+          unless on (cluster) (
+            count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
+            and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
+          )
         ),
         "alert_state", "healthy", "", ""
       )

@@ -704,6 +704,7 @@ groups:
         gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning"}
         and on (job, instance) (
           gjallarhorn_router_dead_letters_total
+          and on (job, instance) gjallarhorn_router_dead_letters_total offset 15m
         ),
         "alert_state", "healthy", "", ""
       )

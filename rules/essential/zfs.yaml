@@ -290,6 +290,7 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"}
         and on (job, instance, pool) zfs_vdev_slow_ios_total
+        and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
         and on (job, instance, pool) zfs_vdev_info,
         "alert_state", "healthy", "", ""
       )
@@ -332,7 +333,8 @@ groups:
     expr: |-
       label_replace(label_join(
         zfs_scan_active{function="resilver"} == 1
-        and on (job, instance, pool) changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0,
+        and on (job, instance, pool)
+        max by (job, instance, pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0,
         "alert_id", "/", "job", "instance", "pool"
       ), "alert_state", "fault", "", "")
       # Without the fault, an alert ends only if data shows health.

@@ -73,6 +73,7 @@ groups:
         gjallarhorn:alert:open{alertname="HostRebootLoop",severity="warning"}
         and on (job, instance) (
           node_time_seconds and node_boot_time_seconds
+          and on (job, instance) node_boot_time_seconds offset 15m
         ),
         "alert_state", "healthy", "", ""
       )

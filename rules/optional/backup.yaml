@@ -200,7 +200,11 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupWatchedTwice",severity="info"}
         and on (kind, location) backup_target_info
-        unless on () up{job=~".*gjallarhorn-exporter.*"} == 0,
+        # An exporter that does not answer still has its target.
+        unless on (kind, location) (
+          last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])
+          unless on (job, instance) gjallarhorn_build_info
+        ),
         "alert_state", "healthy", "", ""
       )
     labels:

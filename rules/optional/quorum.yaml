@@ -362,8 +362,7 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="DqliteCpuHigh",severity="warning"}
         and on (job, instance) (
-          microk8s_service_cpu_seconds_total{service="k8s-dqlite"}
-          and on (job, instance) microk8s_service_cpu_seconds_total{service="k8s-dqlite"} offset 5m
+          100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < 90
         ),
         "alert_state", "healthy", "", ""
       )

@@ -107,6 +107,8 @@ tests:
     input_series:
       - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="pi-1",target="cluster",kind="velero",method="recorded",location="namespace velero"}', values: 1x60}
       - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="pi-2",target="velero",kind="velero",method="recorded",location="namespace velero"}', values: _x20 1x20 stale}
+      - {series: 'gjallarhorn_build_info{job="gjallarhorn-exporter",instance="pi-1"}', values: 1x60}
+      - {series: 'gjallarhorn_build_info{job="gjallarhorn-exporter",instance="pi-2"}', values: 1x60}
       - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="pi-1",target="dumps",kind="files",method="file-time",location="/srv/dumps"}', values: 1x60}
       - {series: 'backup_target_info{job="gjallarhorn-exporter",instance="pi-2",target="dumps",kind="files",method="file-time",location="/srv/dumps"}', values: 1x60}
     alert_rule_test:

@@ -12,14 +12,10 @@ groups:
       target_gone: |-
         on (job, instance) gjallarhorn_build_info
         unless on (job, instance, target) backup_target_info
-      # The target is gone, or this backup is listed, but is paused or has no schedule.
+      # The target is gone, or the schedule of this backup is paused.
       not_expected: |-
-        on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info
-        or ${open} and on (job, instance, target, item) (
-          backup_paused == 1
-          or backup_last_success_timestamp_seconds unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-        )
+        ${target_gone}
+        or ${open} and on (job, instance, target, item) backup_paused == 1
       # Seconds since the exporter first expected a backup.
       never_succeeded: |-
         time() - backup_first_seen_timestamp_seconds

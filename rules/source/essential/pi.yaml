@@ -30,7 +30,8 @@ groups:
         identity: [job, instance]
         healthy: |-
           rpi_throttle_events_total{condition="under_voltage"}
-          or rpi_throttle_active{condition="under_voltage"}
+          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+          or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
         labels:
           severity: warning
         annotations:
@@ -59,7 +60,9 @@ groups:
             or ${throttled}
           ) == 1
         identity: [job, instance]
-        healthy: ${throttled}
+        healthy: |-
+          ${throttled}
+          and on (job, instance) ${throttled} offset 2m
         labels:
           severity: warning
         annotations:

@@ -211,8 +211,11 @@ groups:
         identity: [job, instance, cluster]
         healthy: |-
           quorum_store_writable and on (job, instance) quorum_raft_last_index
-          # Alone, a log is behind no other.
-          unless on (cluster) (count by (cluster) (quorum_raft_last_index) == 1 and on (cluster) quorum_voters > 1)
+          # A log is not in step only because the others are missing.
+          unless on (cluster) (
+            count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
+            and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
+          )
         labels:
           severity: warning
         annotations:

@@ -435,7 +435,9 @@ groups:
           ${last}
           and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
         identity: [job, instance]
-        healthy: gjallarhorn_router_dead_letters_total
+        healthy: |-
+          gjallarhorn_router_dead_letters_total
+          and on (job, instance) gjallarhorn_router_dead_letters_total offset 15m
         labels:
           severity: warning
         annotations:

@@ -339,6 +339,7 @@ groups:
         identity: [job, instance, pool, vdev]
         healthy: |-
           on (job, instance, pool) zfs_vdev_slow_ios_total
+          and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
           and on (job, instance, pool) zfs_vdev_info
         removed: ${pool_removed}
         labels:
@@ -394,7 +395,8 @@ groups:
         for: 3h
         expr: |-
           zfs_scan_active{function="resilver"} == 1
-          and on (job, instance, pool) changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
+          and on (job, instance, pool)
+          max by (job, instance, pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0
         identity: [job, instance, pool]
         healthy: |-
           zfs_scan_active{function!="resilver"}

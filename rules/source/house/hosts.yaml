@@ -73,7 +73,9 @@ groups:
         numbers: {reboots: 3}
         expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= ${reboots}
         identity: [job, instance]
-        healthy: node_time_seconds and node_boot_time_seconds
+        healthy: |-
+          node_time_seconds and node_boot_time_seconds
+          and on (job, instance) node_boot_time_seconds offset 15m
         labels:
           severity: warning
         annotations:

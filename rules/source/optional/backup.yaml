@@ -198,7 +198,11 @@ groups:
         identity: [kind, location]
         healthy: |-
           on (kind, location) backup_target_info
-          unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+          # An exporter that does not answer still has its target.
+          unless on (kind, location) (
+            last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])
+            unless on (job, instance) gjallarhorn_build_info
+          )
         labels:
           severity: info
         annotations:

@@ -361,9 +361,8 @@ groups:
         for: 15m
         expr: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= ${percent}
         identity: [job, instance]
-        healthy: |-
-          microk8s_service_cpu_seconds_total{service="k8s-dqlite"}
-          and on (job, instance) microk8s_service_cpu_seconds_total{service="k8s-dqlite"} offset 5m
+        # A rate over a window with a gap is too low.
+        healthy: 100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < ${percent}
         labels:
           severity: warning
         annotations:

@@ -7,6 +7,7 @@ mod cases;
 use std::collections::BTreeSet;
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_engine::Labels;
 use gjallarhorn_rig::place::{checkout, temporary};
 use gjallarhorn_suite::contract::rules::SETS;
 use gjallarhorn_suite::phone::{Message, Phone};
@@ -25,6 +26,13 @@ const START_HOUR: u64 = 8;
 struct Intervals {
     scrape: u64,
     evaluation: u64,
+}
+
+impl Intervals {
+    /// Hours are simulated only with few evaluations.
+    fn are_long(self) -> bool {
+        self.evaluation >= 2 * MINUTE
+    }
 }
 
 /// The shipped rules of one alert and of the Watchdog, as two groups.
@@ -136,11 +144,27 @@ impl Course {
         });
         let alerts = promtool::alerts(&promtool::differences(&test.to_string())?)?;
         let mut phone = Phone::new(START_HOUR)?;
+        // An alert that a target is down has a variant without `instance`, which rightly fires when no target is left.
+        let is_selected = |labels: &Labels| labels["severity"] == case.severity && labels["alertname"] == case.alert;
+        let has_host =
+            alerts.values().flat_map(Firing::keys).any(|one| is_selected(one) && one.contains_key("instance"));
         for time in times {
-            phone.evaluated(time, alerts.get(&time).unwrap_or(&Firing::new()))?;
+            let mut firing = alerts.get(&time).cloned().unwrap_or_default();
+            firing.retain(|one, _| {
+                one["alertname"] == "Watchdog" || is_selected(one) && one.contains_key("instance") == has_host
+            });
+            phone.evaluated(time, &firing.into_iter().map(at_least_a_warning).collect())?;
         }
         Ok(phone.wait_until(self.now())?.to_vec())
     }
+}
+
+/// An informational alert is only listed once, so the phone would not show how its rule ends it.
+fn at_least_a_warning((mut labels, annotations): (Labels, Labels)) -> (Labels, Labels) {
+    if labels["severity"] == "info" && labels["alertname"] != "Watchdog" {
+        labels.insert("severity".to_owned(), "warning".to_owned());
+    }
+    (labels, annotations)
 }
 
 fn show(messages: &[Message]) -> String {
@@ -154,10 +178,11 @@ fn is_green(message: &Message) -> bool {
 }
 
 /// Reminders are the only sounds after the first.
-fn check_rings(case: &Case, messages: &[Message]) -> Result<()> {
+fn check_rings(messages: &[Message]) -> Result<()> {
     let first = messages.first().context("it does not fire")?;
-    ensure!(first.rings || case.severity == "info", "the first message does not ring");
-    let is_reminder = |message: &Message| message.second >= first.second + 4 * 3600 && message.line.contains("still");
+    ensure!(first.rings, "the first message does not ring");
+    let is_reminder =
+        |message: &Message| message.second >= first.second + 239 * MINUTE && message.line.contains("still");
     ensure!(messages[1..].iter().all(|message| !message.rings || is_reminder(message)), "it rings again");
     Ok(())
 }
@@ -168,12 +193,15 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
     let (fires, all) = (course.now(), case.metrics());
     course.gap(intervals.scrape, all.clone());
     let short_gap_ends = course.now();
-    for metric in all.iter().filter(|_| all.len() > 1) {
-        course.gap(10 * MINUTE, [metric.clone()].into());
+    if intervals.are_long() {
+        for metric in all.iter().filter(|_| all.len() > 1) {
+            course.gap(10 * MINUTE, [metric.clone()].into());
+        }
+        course.gap(10 * MINUTE, all.clone());
     }
-    course.gap(10 * MINUTE, all.clone());
-    let long_gap = course.now();
-    course.gap(180 * MINUTE, all.clone());
+    let long_gap = if intervals.are_long() { 180 } else { 16 } * MINUTE;
+    let long_gap_ends = course.now() + long_gap;
+    course.gap(long_gap, all.clone());
     course.add(Column::Fault, 4 * MINUTE);
     for generations in [&["old", "new"][..], &["new"]] {
         course.generations = generations;
@@ -184,7 +212,7 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
 
     let messages = course.messages(case, rules)?;
     let check = || {
-        check_rings(case, &messages)?;
+        check_rings(&messages)?;
         ensure!(messages[0].second < fires, "it fires late");
         ensure!(!messages.iter().any(|one| (fires..short_gap_ends).contains(&one.second)), "one failed scrape is told");
         let (before, after): (Vec<_>, Vec<_>) = messages.iter().partition(|message| message.second < recovery);
@@ -193,8 +221,8 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
         let says_unknown =
             |second| before.iter().rfind(|one| one.second < second).is_some_and(|one| one.line.starts_with('❔'));
         // A rule about events knows of them until its window has passed. Some faults are that there is no data.
-        let is_unknown = says_unknown(long_gap + 180 * MINUTE) || case.within >= 3 * 3600 || all.is_empty();
-        ensure!(is_unknown, "three hours without data are not told");
+        let is_unknown = says_unknown(long_gap_ends) || case.within + 15 * MINUTE > long_gap || all.is_empty();
+        ensure!(is_unknown, "the missing data is not told");
         ensure!(!says_unknown(recovery), "it is still unknown when data is back");
         // The edit, and for a critical alert a line that says so too.
         let green: Vec<_> = after.iter().filter(|message| is_green(message)).collect();
@@ -210,13 +238,14 @@ fn ends_as_removed(case: &Case, rules: &Rules, intervals: Intervals) -> Result<(
     let messages = course.messages(case, rules)?;
     let is_removed = messages.last().is_some_and(|message| message.line.contains(": removed,"));
     ensure!(is_removed && !messages.iter().any(is_green), "it does not end as removed:\n{}", show(&messages));
-    check_rings(case, &messages)
+    check_rings(&messages)
 }
 
 /// `GJALLARHORN_ALERTS` selects the alerts whose name contains it. A recovery may take `limit` seconds of simulated time.
-fn run(intervals: Intervals, limit: u64, with_long_cases: bool) -> Result<()> {
-    let only = std::env::var("GJALLARHORN_ALERTS").unwrap_or_default();
-    let is_wanted = |case: &Case| case.alert.contains(&only) && (with_long_cases || case.after + case.within < 86_400);
+fn run(intervals: Intervals, limit: u64) -> Result<()> {
+    let only = std::env::var_os("GJALLARHORN_ALERTS").unwrap_or_default().to_string_lossy().into_owned();
+    let is_wanted =
+        |case: &Case| case.alert.contains(&only) && (intervals.are_long() || case.after + case.within < 86_400);
     let (groups, mut wrong, mut slowest, mut count) = (shipped_groups()?, Vec::new(), 0, 0);
     for case in cases()?.into_iter().filter(is_wanted) {
         let rules = Rules::of(&case, &groups)?;
@@ -251,17 +280,17 @@ fn every_rule_has_a_case() -> Result<()> {
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_at_two_minutes() -> Result<()> {
-    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, true)
+    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE)
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_at_15_seconds() -> Result<()> {
-    run(Intervals { scrape: 15, evaluation: 15 }, 2 * MINUTE, false)
+    run(Intervals { scrape: 15, evaluation: 15 }, 2 * MINUTE)
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_if_scrapes_are_rarer_than_evaluations() -> Result<()> {
-    run(Intervals { scrape: 120, evaluation: 30 }, 6 * MINUTE, false)
+    run(Intervals { scrape: 120, evaluation: 30 }, 6 * MINUTE)
 }

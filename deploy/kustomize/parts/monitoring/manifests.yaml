@@ -128,10 +128,7 @@ spec:
             gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
             and on (job, instance) gjallarhorn_build_info
             unless on (job, instance, target) backup_target_info
-            or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) (
-              backup_paused == 1
-              or backup_last_success_timestamp_seconds unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-            ),
+            or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) backup_paused == 1,
             "alert_state", "removed", "", ""
           )
         labels:
@@ -172,10 +169,7 @@ spec:
             gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
             and on (job, instance) gjallarhorn_build_info
             unless on (job, instance, target) backup_target_info
-            or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) (
-              backup_paused == 1
-              or backup_last_success_timestamp_seconds unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-            ),
+            or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) backup_paused == 1,
             "alert_state", "removed", "", ""
           )
         labels:
@@ -1770,7 +1764,8 @@ spec:
             and gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
             and on (job, instance) (
               rpi_throttle_events_total{condition="under_voltage"}
-              or rpi_throttle_active{condition="under_voltage"}
+              and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+              or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
             ),
             "alert_state", "clearing", "", ""
           )
@@ -1778,7 +1773,8 @@ spec:
             gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
             and on (job, instance) (
               rpi_throttle_events_total{condition="under_voltage"}
-              or rpi_throttle_active{condition="under_voltage"}
+              and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+              or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
             ),
             "alert_state", "healthy", "", ""
           )
@@ -1804,6 +1800,7 @@ spec:
             )
             and on (job, instance) (
               rpi_throttle_active{condition=~"throttled|frequency_capped"}
+              and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
             ),
             "alert_state", "clearing", "", ""
           )
@@ -1811,6 +1808,7 @@ spec:
             gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"}
             and on (job, instance) (
               rpi_throttle_active{condition=~"throttled|frequency_capped"}
+              and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
             ),
             "alert_state", "healthy", "", ""
           )
@@ -2401,8 +2399,11 @@ spec:
             )
             and on (job, instance, cluster) (
               quorum_store_writable and on (job, instance) quorum_raft_last_index
-              # Alone, a log is behind no other.
-              unless on (cluster) (count by (cluster) (quorum_raft_last_index) == 1 and on (cluster) quorum_voters > 1)
+              # A log is not in step only because the others are missing.
+              unless on (cluster) (
+                count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
+                and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
+              )
             ),
             "alert_state", "clearing", "", ""
           )
@@ -2410,8 +2411,11 @@ spec:
             gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
             and on (job, instance, cluster) (
               quorum_store_writable and on (job, instance) quorum_raft_last_index
-              # Alone, a log is behind no other.
-              unless on (cluster) (count by (cluster) (quorum_raft_last_index) == 1 and on (cluster) quorum_voters > 1)
+              # A log is not in step only because the others are missing.
+              unless on (cluster) (
+                count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
+                and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
+              )
             ),
             "alert_state", "healthy", "", ""
           )
@@ -3540,6 +3544,7 @@ spec:
             gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning"}
             and on (job, instance) (
               gjallarhorn_router_dead_letters_total
+              and on (job, instance) gjallarhorn_router_dead_letters_total offset 15m
             ),
             "alert_state", "healthy", "", ""
           )
@@ -4047,6 +4052,7 @@ spec:
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"}
             and on (job, instance, pool) zfs_vdev_slow_ios_total
+            and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
             and on (job, instance, pool) zfs_vdev_info,
             "alert_state", "healthy", "", ""
           )
@@ -4089,7 +4095,8 @@ spec:
       - expr: |-
           label_replace(label_join(
             zfs_scan_active{function="resilver"} == 1
-            and on (job, instance, pool) changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0,
+            and on (job, instance, pool)
+            max by (job, instance, pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0,
             "alert_id", "/", "job", "instance", "pool"
           ), "alert_state", "fault", "", "")
           # Without the fault, an alert ends only if data shows health.
