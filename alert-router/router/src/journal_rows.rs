@@ -71,15 +71,13 @@ fn alert_rows(seq: u64, at: Timestamp, event: &Event, decisions: &[Decision]) ->
     let Event::Received { webhook, .. } = event else { return Vec::new() };
     let group = decisions.iter().find_map(|decision| decision.group.as_ref()).map_or("", |group| &group.0);
     let row = |(n, alert): (u32, &Alert)| {
-        let name = alert.labels.get("alertname").cloned().unwrap_or_default();
         Entry::Alert(AlertRow {
             seq,
             n,
             at_ms: at.0,
             fingerprint: alert.fingerprint.clone(),
-            // Its evidence causes decisions about groups to which it does not belong.
-            group: if name == "Watchdog" { String::new() } else { group.to_owned() },
-            name,
+            name: alert.labels.get("alertname").cloned().unwrap_or_default(),
+            group: group.to_owned(),
             firing: alert.status == Status::Firing,
             starts_ms: alert.starts_at.0,
         })

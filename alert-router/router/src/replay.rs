@@ -97,32 +97,3 @@ fn apply_format_1(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> 
     };
     Some(journal_rows::ledger_rows(row.seq, at, &event, &decisions))
 }
-
-#[cfg(test)]
-mod tests {
-    use serde_json::json;
-
-    use super::*;
-    use crate::journal::load::StoredWebhook;
-
-    /// The groups that are open after a start, a Watchdog alert, and an alert with its end.
-    fn open_after(configured: &str) -> usize {
-        let webhook = |name: &str, status: &str| {
-            let body = json!({"groupKey": name, "alerts": [{"status": status, "labels": {"alertname": name}}]});
-            let webhook = StoredWebhook { delivery: "d".into(), source: "am".into(), body: body.to_string().into() };
-            StoredEvent { seq: 2, at_ms: 0, kind: "received".into(), body: Vec::new(), webhook: Some(webhook) }
-        };
-        let body = json!({"Configured": {"targets": [], "senders": []}}).to_string().into();
-        let start = StoredEvent { seq: 1, at_ms: 0, kind: configured.into(), body, webhook: None };
-        let events = vec![start, webhook("Watchdog", "firing"), webhook("Pool", "firing"), webhook("Pool", "resolved")];
-        let replay = Replay::of(Policy::default(), &StoredState { events, ..StoredState::default() });
-        assert!(replay.is_complete);
-        replay.engine.firing_groups().len()
-    }
-
-    /// That release has sent the message about the end already.
-    #[test]
-    fn an_end_that_an_earlier_release_believed_stays_an_end() {
-        assert_eq!([open_after(OLD_CONFIGURED), open_after(CONFIGURED)], [0, 1]);
-    }
-}

@@ -89,7 +89,8 @@ fn rules_of_another_project_or_release(version: Version) -> Result<()> {
             "alertmanager: a Watchdog arrived",
             "its alert `Watchdog` is that of another project",
             "their rules are not loaded: ",
-            &format!("are of an older release, whose alerts end when data is missing: {}.", other.display()),
+            "warning: these rule files are of an older release",
+            &format!("whose alerts end when data is missing: {}.", other.display()),
         ],
     )?;
     assert!(output.contains("watching.yaml") && !output.contains("zfs.yaml"), "{output}");

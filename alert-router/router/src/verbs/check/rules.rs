@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use gjallarhorn_engine::Labels;
 use serde::Deserialize;
 
-use super::finding::{Finding, names, shown, time};
+use super::finding::{Finding, Kind, names, shown, time};
 use super::prometheus::LONGEST_INTERVAL;
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
 
@@ -103,7 +103,9 @@ fn old(groups: &[Group]) -> Option<Finding> {
          write them again, and reload Prometheus:",
         names(&files)
     );
-    (!files.is_empty()).then(|| Finding::new(what, "gjallarhorn-router rules FOLDER"))
+    // They keep working, and may be a person's own copies.
+    (!files.is_empty())
+        .then(|| Finding { kind: Kind::Warning, ..Finding::new(what, "gjallarhorn-router rules FOLDER") })
 }
 
 fn slow(groups: &[Group]) -> Option<Finding> {
