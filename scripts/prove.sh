@@ -143,6 +143,8 @@ step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
 step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
 needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
+step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/)'
+step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
 step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOUBLINGS=8
 step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/)'

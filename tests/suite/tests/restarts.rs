@@ -2,7 +2,6 @@
 //!
 //! Rules, routes and intervals are those that ship. Prometheus lets an alert expire after four minutes, so this takes half an hour.
 
-#![expect(clippy::disallowed_methods, reason = "writes the configuration of real programs")]
 #![expect(clippy::print_stdout, reason = "a person reads what the phone showed")]
 
 use std::fs;
@@ -14,6 +13,7 @@ use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
 use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::{never, until};
+use gjallarhorn_suite::tree;
 use tempfile::TempDir;
 
 const MINUTE: Duration = Duration::from_secs(60);
@@ -71,7 +71,7 @@ scrape_configs:
             router.port
         );
         fs::write(folder.path().join("prometheus.yml"), config)?;
-        let config = fs::read_to_string(checkout().join("deploy/alertmanager/alertmanager.yml"))?
+        let config = tree::read(&checkout().join("deploy/alertmanager/alertmanager.yml"))?
             .replace("127.0.0.1:19193", &format!("127.0.0.1:{}", router.port))
             .replace("localhost:25", &format!("127.0.0.1:{}", free_port()?))
             .replace("/etc/alertmanager/gjallarhorn-token", &router.token_file().display().to_string());

@@ -33,6 +33,7 @@ const OTHERWISE: &[(&str, &str)] = &[
     ("cargo", "this test is started with it"),
     ("certbot", "needs a domain"),
     ("curl", "asks services of the reader's network"),
+    ("deploy/kustomize/render.sh", "scripts/test-system.sh runs it"),
     ("dkms", "compiles drivers for minutes"),
     ("echo b", "restarts the machine without writing its disks"),
     ("flux", "needs an account at GitHub; kubernetes::flux uses another Git server"),
