@@ -19,10 +19,10 @@ use tempfile::TempDir;
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// Without a `for`, with one that Prometheus would not restore, and on another host.
-const CRITICALS: [&str; 3] = ["pool tank SUSPENDED", "pool media is not imported", "can lose 0 more disks"];
+const CRITICALS: [&str; 3] = ["pool usb SUSPENDED", "pool media is not imported", "can lose 0 more disks"];
 /// The hosts, their recorded pools and their configurations.
 const HOSTS: [(&str, &str, &str); 2] =
-    [("odin", "2.3.9/suspended", "zfs: {expected: [tank, media]}"), ("loki", "2.3.9/exhausted", "{}")];
+    [("odin", "2.3.9/suspended", "zfs: {expected: [media]}"), ("loki", "2.3.9/exhausted", "{}")];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Part {
@@ -189,7 +189,7 @@ scrape_configs:
         let is_wrong = |one: &&&str| self.rings(one).len() > 1 || self.rings(one)[0].versions.iter().any(is_green);
         never("an end or a ring for odin", 6 * MINUTE, || odin.iter().find(is_wrong))?;
         ensure!(odin.iter().all(|one| self.says(one, '🔴')), "odin's alerts are not red again");
-        self.machines[0].0.swap("2.3.9/healed")?;
+        self.machines[0].0.swap("2.3.9/snapshots")?;
         until("the end of the suspension", 4 * MINUTE, || self.says(odin[0], '✅').then_some(()))?;
         ensure!(CRITICALS.iter().all(|one| self.rings(one).len() == 1), "an alert rang again");
         Ok(())
