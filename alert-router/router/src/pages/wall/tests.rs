@@ -152,6 +152,10 @@ fn nothing_is_green_without_alert_rules() {
     responses.last_mut().unwrap().clear();
     let (tiles, has_rules) = tiles(&responses);
     assert!(!has_rules && tiles.iter().all(|tile| tile.state == State::Unknown));
+
+    let mut responses = recorded(&[json!({"alertname": "Watchdog", "alertstate": "firing", "severity": "none"})]);
+    responses.last_mut().unwrap().pop();
+    assert!(!super::tiles::tiles(&responses).1, "the Watchdog of another project counts");
 }
 
 #[test]

@@ -215,7 +215,9 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
         series.iter().for_each(|one| add(&mut tiles, query, one));
     }
     let alerts = responses.get(QUERIES.len()).map_or(&[][..], Vec::as_slice);
-    let has_rules = alerts.iter().any(|alert| alert.metric.get("alertname").is_some_and(|name| name == "Watchdog"));
+    // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our rules.
+    let has = |alert: &Series, label: &str, value: &str| alert.metric.get(label).is_some_and(|found| found == value);
+    let has_rules = alerts.iter().any(|alert| has(alert, "alertname", "Watchdog") && has(alert, "severity", "info"));
     for tile in tiles.values_mut() {
         let best = if has_rules { State::Ok } else { State::Unknown };
         tile.state = tile.facts.iter().map(|(fact, value)| fact.state(*value)).fold(best, State::max);
