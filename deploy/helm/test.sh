@@ -47,6 +47,8 @@ for values in "$chart"/ci/*.yaml; do
 done
 ! helm template "$chart" --set exporter.privilegd=true >/dev/null 2>&1 || fail "a misspelt value is accepted"
 ! helm template "$chart" --set router.nodePort=30193 >/dev/null 2>&1 || fail "the router is opened to the network without a token"
+rules=$(helm template "$chart" --set 'monitoring.rules.disabled={PiThrottled}' --set monitoring.dashboards.enabled=false)
+[[ $rules != *PiThrottled* && $rules == *'alert: PiTooHot'* ]] || fail "a disabled alert leaves a rule behind, or takes others with it"
 router() { helm template "$chart" --show-only templates/router.yaml "$@"; }
 [[ $(router) == *'login: true'* ]] || fail "everybody who reaches the router can mute alerts"
 [[ $(router --set router.login=false) == *'login: false'* ]] || fail "the login cannot be turned off"

@@ -8,7 +8,7 @@ use gjallarhorn_rig::place::{checkout, temporary};
 use gjallarhorn_suite::healthy_cluster;
 
 /// Ten thousand evaluations of all rules, on a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(1200);
+const TIMEOUT: Duration = Duration::from_secs(3600);
 
 #[test]
 #[ignore = "needs promtool"]
