@@ -2,8 +2,6 @@
 //!
 //! Rules, routes and intervals are those that ship. Prometheus lets an alert expire after four minutes, so this takes half an hour.
 
-#![expect(clippy::print_stdout, reason = "a person reads what the phone showed")]
-
 use std::fs;
 use std::time::Duration;
 
