@@ -171,7 +171,7 @@ impl Phone {
             let draft = self.engine.draft(&notification);
             self.messages.push(Message {
                 second: self.now,
-                rings: notification.announces(),
+                rings: notification.announces() && !draft.discord().silent,
                 severity: notification.severity,
                 line: draft.line().to_owned(),
                 text: format!("{:?}", draft.discord()),

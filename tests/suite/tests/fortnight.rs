@@ -90,7 +90,7 @@ fn week(house: &mut Household, start: u64) -> Result<()> {
 #[ignore = "needs promtool"]
 fn nothing_rings_at_night_and_nothing_is_critical_in_quiet_weeks() -> Result<()> {
     let days = std::env::var_os("GJALLARHORN_DAYS").map_or(Ok(1), |days| days.to_string_lossy().parse())?;
-    let mut house = healthy(days * DAY, if days > 1 { 1 } else { 5 })?;
+    let mut house = healthy(days * DAY, 2)?;
     for start in (0..days * DAY).step_by(7 * DAY as usize) {
         week(&mut house, start)?;
     }
