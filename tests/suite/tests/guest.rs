@@ -167,7 +167,7 @@ fn the_notification_for_an_offline_disk_says_how_many_more_can_fail() -> Result<
 }
 
 /// Checks a pool where every write fails although much of it is not allocated. Its rule has a `for` of five minutes, so the
-/// alert is only pending.
+/// alert does not fire yet.
 fn full_for_writers(odin: &ExporterGuest, world: &World) -> Result<()> {
     odin.guest.scenario(&["full"])?;
     odin.wait_for_sample("zfs_pool_available_bytes", &["small"], |left| left == 0.0)?;
@@ -175,8 +175,8 @@ fn full_for_writers(odin: &ExporterGuest, world: &World) -> Result<()> {
     let [used, size] = ["zfs_pool_allocated_bytes", "zfs_pool_size_bytes"].map(|family| page.need(family, &["small"]));
     let (used, size) = (used?, size?);
     ensure!(used < 0.9 * size, "{used} of {size} bytes are allocated, so the test proves nothing");
-    until("ZfsPoolFull to be pending", TIMEOUT, || {
-        world.prometheus.value("ALERTS{alertname=\"ZfsPoolFull\",pool=\"small\"}").ok().flatten()
+    until("the fault of ZfsPoolFull", TIMEOUT, || {
+        world.prometheus.value("gjallarhorn:alert:lasted{alertname=\"ZfsPoolFull\",pool=\"small\"}").ok().flatten()
     })
     .map(drop)
 }
