@@ -26,7 +26,7 @@ groups:
         and gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
         and on (job, instance) (
           rpi_throttle_events_total{condition="under_voltage"}
-          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
           or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
         ),
         "alert_state", "clearing", "", ""
@@ -35,7 +35,7 @@ groups:
         gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
         and on (job, instance) (
           rpi_throttle_events_total{condition="under_voltage"}
-          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
           or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
         ),
         "alert_state", "healthy", "", ""

@@ -42,7 +42,7 @@ groups:
         gjallarhorn:alert:open{alertname="AlertmanagerNotSending",severity="warning"}
         and on (job, instance, integration) (
           alertmanager_notifications_failed_total
-          and on (job, instance, integration) alertmanager_notifications_failed_total offset 10m
+          and on (job, instance, integration) alertmanager_notifications_failed_total offset 8m
         ),
         "alert_state", "healthy", "", ""
       )

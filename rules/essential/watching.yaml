@@ -304,7 +304,7 @@ groups:
         gjallarhorn:alert:open{alertname="RulesFailing",severity="warning"}
         and on (job, instance, rule_group) (
           prometheus_rule_evaluation_failures_total
-          and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 10m
+          and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 8m
         ),
         "alert_state", "healthy", "", ""
       )

@@ -116,7 +116,7 @@ groups:
         gjallarhorn:alert:open{alertname="HostOutOfMemory",severity="warning"}
         and on (job, instance) (
           node_vmstat_oom_kill
-          and on (job, instance) node_vmstat_oom_kill offset 15m
+          and on (job, instance) node_vmstat_oom_kill offset 13m
         ),
         "alert_state", "healthy", "", ""
       )

@@ -172,7 +172,7 @@ groups:
         gjallarhorn:alert:open{alertname="AppOutOfMemory",severity="warning"}
         and on (namespace, pod) (
           kube_pod_info
-          and on (namespace, pod) kube_pod_container_status_restarts_total offset 15m
+          and on (namespace, pod) kube_pod_container_status_restarts_total offset 13m
           and on (namespace, pod) kube_pod_container_status_last_terminated_reason
         ),
         "alert_state", "healthy", "", ""
@@ -277,7 +277,7 @@ groups:
         gjallarhorn:alert:open{alertname="ClusterDnsFailing",severity="warning"}
         and on () (
           coredns_dns_responses_total
-          and on () coredns_dns_responses_total offset 5m
+          and on () coredns_dns_responses_total offset 3m
         ),
         "alert_state", "healthy", "", ""
       )

@@ -52,7 +52,7 @@ groups:
         gjallarhorn:alert:open{alertname="LeaderFlapping",severity="warning"}
         and on (cluster) (
           quorum_leader_changes_total
-          and on (cluster) quorum_leader_changes_total offset 15m
+          and on (cluster) quorum_leader_changes_total offset 13m
         ),
         "alert_state", "healthy", "", ""
       )

@@ -30,7 +30,7 @@ groups:
         identity: [job, instance]
         healthy: |-
           rpi_throttle_events_total{condition="under_voltage"}
-          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+          and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
           or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
         labels:
           severity: warning

@@ -48,7 +48,7 @@ groups:
         identity: [job, instance, integration]
         healthy: |-
           alertmanager_notifications_failed_total
-          and on (job, instance, integration) alertmanager_notifications_failed_total offset 10m
+          and on (job, instance, integration) alertmanager_notifications_failed_total offset 8m
         labels:
           severity: warning
         annotations:

@@ -271,7 +271,7 @@ groups:
         identity: [job, instance, rule_group]
         healthy: |-
           prometheus_rule_evaluation_failures_total
-          and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 10m
+          and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 8m
         removed: |-
           on (job, instance) prometheus_rule_evaluation_failures_total
           unless on (job, instance, rule_group) prometheus_rule_evaluation_failures_total

@@ -116,7 +116,7 @@ groups:
         identity: [job, instance]
         healthy: |-
           node_vmstat_oom_kill
-          and on (job, instance) node_vmstat_oom_kill offset 15m
+          and on (job, instance) node_vmstat_oom_kill offset 13m
         labels:
           severity: warning
         annotations:

@@ -161,7 +161,7 @@ groups:
         identity: [namespace, pod]
         healthy: |-
           kube_pod_info
-          and on (namespace, pod) kube_pod_container_status_restarts_total offset 15m
+          and on (namespace, pod) kube_pod_container_status_restarts_total offset 13m
           and on (namespace, pod) kube_pod_container_status_last_terminated_reason
         removed: |-
           on () kube_pod_info
@@ -268,7 +268,7 @@ groups:
         identity: []
         healthy: |-
           coredns_dns_responses_total
-          and on () coredns_dns_responses_total offset 5m
+          and on () coredns_dns_responses_total offset 3m
         labels:
           severity: warning
         annotations:

@@ -42,7 +42,7 @@ groups:
         identity: [cluster]
         healthy: |-
           quorum_leader_changes_total
-          and on (cluster) quorum_leader_changes_total offset 15m
+          and on (cluster) quorum_leader_changes_total offset 13m
         labels:
           severity: warning
         annotations:

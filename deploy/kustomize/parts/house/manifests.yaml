@@ -642,7 +642,7 @@ spec:
             gjallarhorn:alert:open{alertname="HostOutOfMemory",severity="warning"}
             and on (job, instance) (
               node_vmstat_oom_kill
-              and on (job, instance) node_vmstat_oom_kill offset 15m
+              and on (job, instance) node_vmstat_oom_kill offset 13m
             ),
             "alert_state", "healthy", "", ""
           )
@@ -1286,7 +1286,7 @@ spec:
             gjallarhorn:alert:open{alertname="AppOutOfMemory",severity="warning"}
             and on (namespace, pod) (
               kube_pod_info
-              and on (namespace, pod) kube_pod_container_status_restarts_total offset 15m
+              and on (namespace, pod) kube_pod_container_status_restarts_total offset 13m
               and on (namespace, pod) kube_pod_container_status_last_terminated_reason
             ),
             "alert_state", "healthy", "", ""
@@ -1391,7 +1391,7 @@ spec:
             gjallarhorn:alert:open{alertname="ClusterDnsFailing",severity="warning"}
             and on () (
               coredns_dns_responses_total
-              and on () coredns_dns_responses_total offset 5m
+              and on () coredns_dns_responses_total offset 3m
             ),
             "alert_state", "healthy", "", ""
           )

@@ -1764,7 +1764,7 @@ spec:
             and gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
             and on (job, instance) (
               rpi_throttle_events_total{condition="under_voltage"}
-              and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+              and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
               or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
             ),
             "alert_state", "clearing", "", ""
@@ -1773,7 +1773,7 @@ spec:
             gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
             and on (job, instance) (
               rpi_throttle_events_total{condition="under_voltage"}
-              and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 10m
+              and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
               or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
             ),
             "alert_state", "healthy", "", ""
@@ -2055,7 +2055,7 @@ spec:
             gjallarhorn:alert:open{alertname="AlertmanagerNotSending",severity="warning"}
             and on (job, instance, integration) (
               alertmanager_notifications_failed_total
-              and on (job, instance, integration) alertmanager_notifications_failed_total offset 10m
+              and on (job, instance, integration) alertmanager_notifications_failed_total offset 8m
             ),
             "alert_state", "healthy", "", ""
           )
@@ -3093,7 +3093,7 @@ spec:
             gjallarhorn:alert:open{alertname="RulesFailing",severity="warning"}
             and on (job, instance, rule_group) (
               prometheus_rule_evaluation_failures_total
-              and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 10m
+              and on (job, instance, rule_group) prometheus_rule_evaluation_failures_total offset 8m
             ),
             "alert_state", "healthy", "", ""
           )
