@@ -78,10 +78,10 @@ impl Node {
     }
 }
 
-/// The commands of README.md that make a kubeconfig for the service account.
+/// The commands of the manual that make a kubeconfig for the service account.
 fn kubeconfig_as_documented() -> Result<String> {
-    let page = fs::read_to_string(checkout().join("exporters/backup/README.md"))?;
-    let (_, page) = page.split_once("**A kubeconfig for the service account**").context("README.md names it")?;
+    let page = fs::read_to_string(checkout().join("docs/backup/kubernetes.md"))?;
+    let (_, page) = page.split_once("**A kubeconfig for the service account**").context("the manual names it")?;
     let lines = page.lines().skip_while(|line| !line.starts_with("      "));
     Ok(lines.map_while(|line| line.strip_prefix("      ")).collect::<Vec<_>>().join("\n"))
 }

@@ -1,4 +1,4 @@
-//! Backups in a bucket are read with the least rights that `exporters/backup/README.md` names. Only `make prove` runs this: it needs
+//! Backups in a bucket are read with the least rights that `docs/backup/s3.md` names. Only `make prove` runs this: it needs
 //! an S3 server with real policies.
 
 use gjallarhorn_rig::minio::{ADMINISTRATOR, Minio, Request};
@@ -34,7 +34,7 @@ fn server(photos: &Photos) -> Result<Minio> {
 
 /// Runs the commands of README.md that make a user and let it list dumps, and lets it read the repository too.
 fn allow_as_documented(minio: &Minio) -> Result<()> {
-    let page = fs::read_to_string(checkout().join("exporters/backup/README.md"))?;
+    let page = fs::read_to_string(checkout().join("docs/backup/s3.md"))?;
     let (_, section) = page.split_once("\n### Permissions\n").context("README.md has permissions")?;
     let (_, policy) = section.split_once("```json\n").context("with a policy")?;
     let policy = policy.split("```").next().unwrap_or_default();
