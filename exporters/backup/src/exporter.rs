@@ -8,7 +8,7 @@ use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::http::{Head, Reply};
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
+use gjallarhorn_service::role::{ChildMain, Pace, Poll, Propose, Role};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::source::kernel;
 
@@ -73,9 +73,15 @@ impl Role for Backup {
         let targets = self.targets.iter().enumerate().filter_map(|(index, target)| {
             let mut source = lock(&target.source).take()?;
             let backup = Arc::clone(&self);
-            let read = move |now| backup.read(&backup.targets[index], source.as_mut(), now);
+            let (usual, pace) = (target.interval, Pace::new(target.interval));
+            let next = pace.clone();
+            let read = move |now| {
+                let outcome = backup.read(&backup.targets[index], source.as_mut(), now);
+                next.set(source.next_in().map_or(usual, |sooner| sooner.min(usual)));
+                outcome
+            };
             let poll = Poll::every(target.interval, target.kind, read).item(&target.name).deadline(DEADLINE);
-            Some(poll.nudged_by(&target.nudge))
+            Some(poll.paced_by(&pace).nudged_by(&target.nudge))
         });
         std::iter::once(page).chain(targets).chain(self.pings.iter().map(Pings::poll)).collect()
     }

@@ -1,11 +1,14 @@
 //! What a source says of its backups, whatever the tool that made them.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use gjallarhorn_metrics::label_values;
 use gjallarhorn_service::FailureKind;
 use jiff::Timestamp;
 
+use super::content::Content;
+use super::part::Parts;
 use super::schedule::Schedule;
 
 label_values! {
@@ -39,13 +42,15 @@ pub struct Backup {
     pub added: Option<u64>,
     /// Files or volumes that could not be read.
     pub errors: Option<u64>,
+    /// Its volumes or folders. `None` if the source does not know them; an empty list if it has none.
+    pub parts: Option<Arc<Parts>>,
 }
 
 impl Backup {
     /// A backup of which only the time and the outcome are known.
     #[must_use]
     pub fn new(finished: Timestamp, outcome: Outcome) -> Backup {
-        Backup { started: None, finished, outcome, size: None, files: None, added: None, errors: None }
+        Backup { started: None, finished, outcome, size: None, files: None, added: None, errors: None, parts: None }
     }
 
     /// The moment that a restore brings back.
@@ -57,10 +62,7 @@ impl Backup {
     /// Whether it is known to hold nothing. Most tools call a backup of an unmounted folder a success.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        match self.files {
-            Some(files) => files == 0,
-            None => self.size == Some(0),
-        }
+        self.files == Some(0) || self.size == Some(0)
     }
 
     /// Whether it can be relied on: it is complete, and there is something in it.
@@ -72,6 +74,7 @@ impl Backup {
 
 /// One sequence of backups of the same thing: those of one host and its folders, of one Velero schedule, of one dataset.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "facts that do not depend on each other")]
 pub struct Item {
     /// Its backups, in any order. Of very many, the newest and the oldest are enough.
     pub backups: Vec<Backup>,
@@ -94,6 +97,28 @@ pub struct Item {
     /// Whether `backups` says nothing of what can be restored: they are the runs of a job, or only the newest of many files.
     /// They are not counted then.
     pub is_excerpt: bool,
+    /// Whether `backups` are runs that the source forgets in time. A good one counts after it has left the list.
+    pub is_runs: bool,
+    /// Whether it lies beside the backups that the target is about, like those that people made by hand beside a schedule. No further
+    /// one is expected, whatever the configuration says.
+    pub is_extra: bool,
+    /// Whether the size of a backup says nothing about the next: it is not compared.
+    pub sizes_vary: bool,
+    /// The data that its good backups hold, where the source knows it.
+    pub contents: Vec<Content>,
+}
+
+/// What it means that an item which was there before is not in a reading.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Gone {
+    /// Its backups are lost.
+    #[default]
+    Lost,
+    /// Its schedule or its original was removed.
+    Removed {
+        /// Items that are lost instead, because their original still exists.
+        except: BTreeSet<String>,
+    },
 }
 
 /// Everything that one reading of a source gave.
@@ -115,6 +140,16 @@ pub struct Reading {
     pub left_out: Option<(FailureKind, String)>,
     /// Why a folder was read only in part: then the newest backup may be missing here.
     pub incomplete: Option<String>,
+    /// What it means that an item is not here any more.
+    pub gone: Gone,
+    /// Whether there is nothing at all where the backups should be, as in the mount point of a disk that is not mounted. If there were
+    /// backups before, they are not visible, which is no loss.
+    pub is_blank: bool,
+    /// The names of the originals that exist now, if the source can list them. A part with [`super::Part::is_listed`] that is not among
+    /// them was removed on purpose.
+    pub originals: Option<BTreeSet<String>>,
+    /// What people should know, or change in the configuration, for `explain`.
+    pub notes: Vec<String>,
 }
 
 impl Reading {

@@ -2,12 +2,19 @@
 
 pub mod asset;
 pub mod backup;
+pub mod content;
+pub mod excludes;
+pub mod original;
+pub mod part;
 pub mod record;
 pub mod schedule;
 pub mod status;
 
 pub use asset::{AssetCopy, Assets, Needed, Place};
-pub use backup::{Backup, Item, Outcome, Reading};
+pub use backup::{Backup, Gone, Item, Outcome, Reading};
+pub use content::{Content, Folders, Held, Storage};
+pub use excludes::Excludes;
+pub use part::{Part, PartState, Parts};
 pub use record::Record;
 pub use schedule::Schedule;
 pub use status::{Expectation, Status};

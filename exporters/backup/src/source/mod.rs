@@ -14,7 +14,9 @@ use serde::Deserialize;
 use crate::config::{Grace, Interval, Runtime, ScheduleKeys, Target};
 use crate::model::{Place, Reading};
 
+pub mod claims;
 pub mod cronjobs;
+pub mod datasets;
 pub mod files;
 pub mod kopia;
 pub(crate) mod kubernetes;
@@ -38,12 +40,17 @@ label_values! {
 
 /// Something that knows of backups.
 pub trait Source: Send {
-    /// What it knows of them at `now`. Blocks: called on a thread of the target's own, again and again, so that it can keep
+    /// What it knows of them at `now`. Blocks: called again and again, never twice at once, so that it can keep
     /// what cannot change from one reading to the next.
     ///
     /// # Errors
     /// The source as a whole cannot be read. A part that cannot be read is no error, and no number either.
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure>;
+
+    /// The time until the next reading, if that must be sooner than usual: asked after each reading, also after one that failed.
+    fn next_in(&self) -> Option<Duration> {
+        None
+    }
 }
 
 /// The section of a target that says where its backups are.

@@ -1,0 +1,74 @@
+//! The data that backups are made of: PersistentVolumeClaims and ZFS datasets.
+
+use jiff::Timestamp;
+
+/// A PersistentVolumeClaim that is bound to a volume.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Claim {
+    /// `namespace/name`.
+    pub name: String,
+    /// Tells it from an earlier claim of the same name.
+    pub uid: String,
+    /// When it was created.
+    pub created: Timestamp,
+    /// Whether an annotation says that it needs no backup.
+    pub is_scratch: bool,
+    /// The node that has its data, if that is a single one.
+    pub node: Option<String>,
+    /// Where its data is.
+    pub volume: Volume,
+}
+
+/// Where the data of a claim is.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Volume {
+    /// A `hostPath` volume, with its path. Velero skips these.
+    HostPath(String),
+    /// A `local` volume, with its path.
+    Local(String),
+    /// A dataset or a zvol that OpenEBS made, with its whole name.
+    Dataset(String),
+    /// A folder of an NFS server.
+    Nfs {
+        /// Its host name or address.
+        server: String,
+        /// The path on that server.
+        path: String,
+    },
+    /// Anything else.
+    #[default]
+    Other,
+}
+
+/// A ZFS file system or zvol of this machine.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Dataset {
+    /// Its whole name.
+    pub name: String,
+    /// When it was created.
+    pub created: Timestamp,
+    /// Whether there is something in it, besides the mount points of other datasets.
+    pub has_data: bool,
+    /// Bytes in it before compression: `logicalreferenced`.
+    pub size: Option<u64>,
+    /// Where it is mounted on the host; `None` if it is not.
+    pub mount_point: Option<String>,
+    /// What a property, or the tool that made it, says about it.
+    pub usage: Usage,
+    /// Whether it has a snapshot.
+    pub has_snapshots: bool,
+    /// Whether there is a sign that it is replicated, such as a snapshot or a bookmark of syncoid or zrepl.
+    pub is_sent: bool,
+}
+
+/// What a dataset is for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Usage {
+    /// Nothing says that it needs no backup.
+    #[default]
+    Data,
+    /// Its user property says that it needs no backup, or it is a layer of a container image or swap.
+    Scratch,
+    /// It is the copy of a dataset elsewhere.
+    Received,
+}

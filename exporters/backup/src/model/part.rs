@@ -1,0 +1,103 @@
+//! The parts of a backup, such as its volumes: which were there before, and are missing or empty now.
+
+use std::collections::BTreeMap;
+
+use gjallarhorn_metrics::label_values;
+use serde::{Deserialize, Serialize};
+
+use super::backup::Backup;
+
+/// The parts of one backup, by name.
+pub type Parts = BTreeMap<String, Part>;
+
+/// A part of a backup.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Part {
+    /// Bytes that a restore of it would write.
+    pub size: Option<u64>,
+    /// Whether [`super::Reading::originals`] has its name for as long as its original exists.
+    pub is_listed: bool,
+}
+
+label_values! {
+    /// How a part is in the newest good backup.
+    pub enum PartState {
+        /// It is in it.
+        Present = "present",
+        /// It was in an earlier one, and is not in this one.
+        Missing = "missing",
+        /// It had data in an earlier one, and has none in this one.
+        Empty = "empty",
+    }
+}
+
+/// What is remembered of a part, also after the backups that held it have expired.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "kebab-case")]
+pub struct PartRecord {
+    /// The end of the newest good backup that held its data, in seconds since 1970.
+    pub last: i64,
+    /// Its bytes in that backup.
+    pub size: Option<u64>,
+    /// The end of the newest good backup that names it, with or without data.
+    pub named: i64,
+    /// As [`Part::is_listed`].
+    pub is_listed: bool,
+}
+
+/// What is remembered of the parts of an item.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct PartRecords {
+    /// The end of the newest good backup whose parts are known, in seconds since 1970.
+    pub newest: i64,
+    /// Every part that had data, by name.
+    pub all: BTreeMap<String, PartRecord>,
+}
+
+impl PartRecords {
+    /// Takes over the parts of the good backups that exist now, which are given oldest first.
+    pub fn update<'a>(&mut self, good: impl Iterator<Item = &'a Backup>) {
+        for backup in good {
+            let Some(parts) = &backup.parts else { continue };
+            let time = backup.finished.as_second();
+            self.newest = time;
+            for (name, part) in parts.iter() {
+                let record = match self.all.get_mut(name) {
+                    Some(record) => record,
+                    // A volume that never had data is no fault.
+                    None if part.size == Some(0) => continue,
+                    None => self.all.entry(name.clone()).or_default(),
+                };
+                (record.named, record.is_listed) = (record.named.max(time), part.is_listed);
+                if part.size != Some(0) && time >= record.last {
+                    (record.last, record.size) = (time, part.size);
+                }
+            }
+        }
+    }
+
+    /// Every part, and how it is.
+    pub fn states(&self) -> impl Iterator<Item = (&str, &PartRecord, PartState)> {
+        self.all.iter().map(|(name, record)| {
+            let state = match (record.last >= self.newest, record.named >= self.newest) {
+                (true, _) => PartState::Present,
+                (false, true) => PartState::Empty,
+                (false, false) => PartState::Missing,
+            };
+            (name.as_str(), record, state)
+        })
+    }
+
+    /// Whether every part is in the newest good backup.
+    #[must_use]
+    pub fn is_whole(&self) -> bool {
+        self.all.values().all(|record| record.last >= self.newest)
+    }
+
+    /// Whether no part is known.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+}
