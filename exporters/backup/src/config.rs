@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use gjallarhorn_service::config::Span;
+use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
 
@@ -17,6 +18,29 @@ pub type Interval = Span<60, 31_536_000>;
 pub type Grace = Span<0, 2_592_000>;
 /// How long a backup may run.
 pub type Runtime = Span<60, 2_592_000>;
+
+/// One name, or a list of them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "yaml_serde::Value")]
+pub(crate) struct Names(pub(crate) Vec<String>);
+
+impl TryFrom<yaml_serde::Value> for Names {
+    type Error = &'static str;
+
+    fn try_from(value: yaml_serde::Value) -> Result<Names, Self::Error> {
+        use yaml_serde::Value;
+        let name = |value: Value| match value {
+            Value::String(name) if !name.trim().is_empty() => Ok(name.trim().to_owned()),
+            Value::Number(name) => Ok(name.to_string()),
+            _ => Err("expected a name or a list of names; write a name with `:`, `,` or `*` in quotes"),
+        };
+        match value {
+            Value::Null => Ok(Names::default()),
+            Value::Sequence(names) => names.into_iter().map(name).collect::<Result<_, _>>().map(Names),
+            one => Ok(Names(vec![name(one)?])),
+        }
+    }
+}
 
 /// What a person can set.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -39,7 +63,7 @@ pub struct Config {
     pub offsite_copies: u32,
     /// Takes what jobs report over HTTP, in the way of healthchecks.io.
     pub pings: Option<pings::Config>,
-    /// An item whose last backup was due so long ago is forgotten: a host that is gone for good.
+    /// An item whose last backup was due so long ago is only listed, unless its source still schedules or attempts it.
     pub forget_after: Span<3600, 31_536_000>,
 }
 
@@ -54,7 +78,7 @@ impl Default for Config {
             copies: 2,
             offsite_copies: 1,
             pings: None,
-            forget_after: Span::seconds(45 * 86_400),
+            forget_after: Span::seconds(365 * 86_400),
         }
     }
 }
@@ -73,6 +97,16 @@ pub struct Target {
     pub asset: Option<(String, Place)>,
     /// How long it may run; three times its usual duration and the grace time if nothing is set.
     pub max_runtime: Option<Runtime>,
+    /// Items and parts that are gone for good. `*` stands for any text.
+    pub retired: Vec<String>,
+    /// The day on which much data was removed on purpose. Backups up to its end are not compared with later ones.
+    pub usual_since: Option<Date>,
+    /// The claims and datasets that it holds, where its source cannot tell. `*` stands for any text.
+    pub covers: Vec<String>,
+    /// The ZFS pool in which its backups are stored, where its source cannot tell.
+    pub pool: Option<String>,
+    /// Whether its backups are in another house.
+    pub is_offsite: bool,
 }
 
 /// The keys `every`, or `cron` with `timezone`.
@@ -147,8 +181,8 @@ mod tests {
         assert!(typo.contains("did you mean `every`"), "{typo}");
         let cron = error(&format!("{photos}    files: {{newest-in: /srv}}\n    cron: 30 2 31 2 *\n"));
         assert!(cron.starts_with("backup:") && cron.contains("never comes"), "{cron}");
-        let nowhere = error(&format!("{photos}    files: {{newest-in: /srv}}\n    offsite: true\n"));
-        assert!(nowhere.contains("add `asset: NAME`"), "{nowhere}");
+        let day = error(&format!("{photos}    files: {{newest-in: /srv}}\n    usual-since: 25.12.2026\n"));
+        assert!(day.contains("`25.12.2026` is no day; expected one such as 2026-12-25"), "{day}");
         let both = error(&format!("{photos}    files: {{newest-in: /srv}}\n    cron: 30 2 * * *\n    every: 1h\n"));
         assert!(both.contains("either `every` or `cron`"), "{both}");
     }

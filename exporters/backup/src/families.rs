@@ -5,14 +5,16 @@
 
 use gjallarhorn_metrics::families;
 
-use crate::model::{Outcome, Place};
+use crate::model::coverage::{DataType, Location, Reason, State};
+use crate::model::{Outcome, PartState, Place};
 use crate::source::{KINDS, Method};
 
 families! {
     /// 1 for each target of the configuration: the kind of its source, how it is known when a backup was made (noted by the tool, or
     /// only the time of a file, which a copy changes), and where its backups are.
     pub TARGET_INFO = gauge "backup_target_info" None [target, kind: KINDS, method: Method::WORDS, location];
-    /// When the newest good backup was complete: one that the tool calls a success and that is not empty. 0 if there is none.
+    /// When the newest good backup was complete: one that the tool calls a success, that is not empty and has not lost over 99 %
+    /// of its size. 0 if there is none.
     pub LAST_SUCCESS = gauge "backup_last_success_timestamp_seconds" Seconds [target, item];
     /// The moment that a restore of the newest good backup brings back: when the backup started.
     pub LAST_SUCCESS_START = gauge "backup_last_success_start_timestamp_seconds" Seconds [target, item];
@@ -27,6 +29,13 @@ families! {
     pub LOST = counter "backup_lost_total" None [target, item];
     /// 1 if the schedule is switched off in the source (a suspended CronJob, a paused Velero schedule).
     pub PAUSED = gauge "backup_paused" None [target, item];
+    /// 1 for each volume or folder that had data in a good backup, with how it is in the newest good one.
+    pub PART = gauge "backup_part_state" None [target, item, part, state: PartState::WORDS];
+    /// Since when the schedule or the original of an item is gone. Shown for 30 days; the item has no other series.
+    pub REMOVED = gauge "backup_removed_timestamp_seconds" Seconds [target, item];
+    /// The last good backup of an item that is not watched any more, or 0: `retired` names it, or it is older than `forget-after`. The
+    /// item has no other series.
+    pub FORGOTTEN = gauge "backup_forgotten_timestamp_seconds" Seconds [target, item, reason: &["retired", "old"]];
 
     /// When the newest backup was complete or failed, good or not.
     pub LAST_ATTEMPT = gauge "backup_last_attempt_timestamp_seconds" Seconds [target, item];
@@ -82,6 +91,14 @@ families! {
     pub ASSET_NEEDED_OFFSITE = gauge "backup_asset_needed_offsite_copies" None [asset];
     /// 1 if a part of the source could not be read: then the newest backup may be missing here.
     pub INCOMPLETE = gauge "backup_source_incomplete" None [target];
+
+    /// 1 for each PersistentVolumeClaim and each ZFS dataset with data: whether it has a copy on other disks, and why not. `target` is
+    /// that of its newest copy, or the one that leaves it out.
+    pub DATA_STATE = gauge "backup_data_state" None [type: DataType::WORDS, data, state: State::WORDS, reason: Reason::WORDS, target];
+    /// The moment that a restore of the newest copy of a claim or dataset brings back. A copy on other disks goes before any other.
+    pub DATA_COPY = gauge "backup_data_copy_timestamp_seconds" Seconds [type: DataType::WORDS, data, target, tool: KINDS, place: Location::WORDS];
+    /// Bytes in a dataset, or in a claim that is one, before compression.
+    pub DATA_SIZE = gauge "backup_data_size_bytes" Bytes [type: DataType::WORDS, data];
 }
 
 #[cfg(test)]

@@ -4,7 +4,7 @@ use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 use jiff::Timestamp;
 
 use crate::families as family;
-use crate::model::{Assets, Needed, Place, Record, Status, asset};
+use crate::model::{Assets, Ended, Needed, Place, Record, Status, asset};
 use crate::source::Method;
 use crate::state::{ItemState, TargetState};
 
@@ -34,8 +34,11 @@ pub(crate) fn samples<'a>(targets: impl Iterator<Item = Shown<'a>>, assets: &Ass
     }
     for target in targets {
         out.push(&family::TARGET_INFO, [target.name, target.kind, target.method.word(), target.location], 1_u64);
-        for (item, record) in &target.state.records {
+        for (item, record) in target.state.watched() {
             remembered([target.name, item], record, &mut out);
+        }
+        for (item, record, why) in target.state.ended() {
+            ended([target.name, item], record, why, &mut out);
         }
         for (item, state) in &target.state.items {
             let at = [target.name, item.as_str()];
@@ -66,6 +69,18 @@ fn remembered(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
     }
     out.push(&family::FIRST_SEEN, at, record.first_seen);
     out.push(&family::LOST, at, record.lost);
+    for (part, _, state) in record.parts.states().filter(|_| record.is_expected()) {
+        out.push(&family::PART, [at[0], at[1], part, state.word()], 1_u64);
+    }
+}
+
+fn ended(at @ [target, item]: [&str; 2], record: &Record, why: Ended, out: &mut SnapshotBuilder) {
+    let last = record.last_success.unwrap_or(0);
+    match why {
+        Ended::Removed => out.push_some(&family::REMOVED, at, record.absent_since),
+        Ended::Retired => out.push(&family::FORGOTTEN, [target, item, "retired"], last),
+        Ended::Old => out.push(&family::FORGOTTEN, [target, item, "old"], last),
+    }
 }
 
 fn status(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {

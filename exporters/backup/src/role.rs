@@ -16,6 +16,7 @@ use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::Nudge;
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
+use jiff::civil::Date;
 
 use crate::config::{Config, Target};
 use crate::history::History;
@@ -121,9 +122,13 @@ impl Backup {
         if target.kind != "runs" {
             runs::add_verification(&mut reading, &target.history);
         }
-        let left_out = reading.left_out.take();
+        let left_out = reading.left_out.clone();
         let records = {
             let mut state = lock(&target.state);
+            if reading.is_blank && state.0.has_backups() {
+                let failure = Failure::new(FailureKind::Absent, "find", format!("the backups in {}", target.location));
+                return Err(failure.because("there were some, and now there is nothing at all; is the disk mounted?"));
+            }
             state.0.read(reading, &target.plan, utc(now));
             state.1 = Some(now);
             state.0.records.clone()
@@ -187,8 +192,12 @@ impl Watched {
 
 /// What is expected of a target.
 fn plan(config: &Config, target: &Target) -> Result<Plan, crate::model::schedule::ScheduleError> {
+    let zone = config.zone()?;
+    let end_of = |day: Date| Some(day.tomorrow().ok()?.to_zoned_datetime(zone.clone()).ok()?.timestamp());
     Ok(Plan {
-        schedule: target.schedule.parse(&config.zone()?)?,
+        schedule: target.schedule.parse(&zone)?,
+        retired: target.retired.clone(),
+        usual_since: target.usual_since.and_then(end_of),
         default: Schedule::Every(config.every.get()),
         grace: target.grace.or(config.grace).map(Span::get),
         max_runtime: target.max_runtime.map(Span::get),

@@ -2,7 +2,9 @@
 
 pub mod asset;
 pub mod backup;
+pub mod baseline;
 pub mod content;
+pub mod coverage;
 pub mod excludes;
 pub mod original;
 pub mod part;
@@ -12,10 +14,11 @@ pub mod status;
 
 pub use asset::{AssetCopy, Assets, Needed, Place};
 pub use backup::{Backup, Gone, Item, Outcome, Reading};
+pub use baseline::{Baseline, Comparison};
 pub use content::{Content, Folders, Held, Storage};
 pub use excludes::Excludes;
 pub use part::{Part, PartState, Parts};
-pub use record::Record;
+pub use record::{Ended, Record};
 pub use schedule::Schedule;
 pub use status::{Expectation, Status};
 

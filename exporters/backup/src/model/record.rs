@@ -6,10 +6,21 @@ use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
 use super::backup::{Backup, Outcome};
+use super::baseline::Baseline;
+use super::part::PartRecords;
 use super::status::Status;
 
-/// An item that disappeared is shown for so long: an alert needs to see that its backups were lost.
-const SHOWN_ABSENT: Duration = Duration::from_secs(2 * 86_400);
+/// Why no further backup of an item is expected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Ended {
+    /// Its schedule or its original was removed.
+    Removed,
+    /// The key `retired` names it.
+    Retired,
+    /// It has been overdue for longer than `forget-after`.
+    Old,
+}
 
 /// The part of a [`Status`] that stays true without its source. Times are seconds since 1970.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,6 +42,15 @@ pub struct Record {
     /// Since when the source knows nothing of the item any more.
     #[serde(default)]
     pub absent_since: Option<i64>,
+    /// Why it is only listed, and not watched any more.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ended: Option<Ended>,
+    /// The size of its good backups.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub baseline: Option<Baseline>,
+    /// Its volumes or folders.
+    #[serde(default, skip_serializing_if = "PartRecords::is_empty")]
+    pub parts: PartRecords,
 }
 
 impl Record {
@@ -45,6 +65,9 @@ impl Record {
             interval: 0,
             lost: 0,
             absent_since: None,
+            ended: None,
+            baseline: None,
+            parts: PartRecords::default(),
         }
     }
 
@@ -81,7 +104,7 @@ impl Record {
         self.last_success = last_success;
         self.last_success_start = last.map(|backup| backup.data_time().as_second());
         self.deadline = status.deadline.as_second();
-        self.absent_since = None;
+        (self.absent_since, self.ended, self.baseline) = (None, None, status.baseline);
     }
 
     /// The source knows nothing of the item any more, at `now`. The next backup is still expected at its time.
@@ -93,15 +116,18 @@ impl Record {
         }
     }
 
-    /// Whether nobody expects backups of the item any more: the last one was due `forget_after` ago, or the item disappeared two
-    /// days ago and that was shown long enough.
+    /// The schedule or the original of the item was removed, at `now`. What it had is remembered in case it comes back.
+    pub fn removed(&mut self, now: Timestamp) {
+        if self.absent_since.is_none() {
+            (self.absent_since, self.ended) = (Some(now.as_second()), self.ended.or(Some(Ended::Removed)));
+        }
+    }
+
+    /// Whether the last backup was due `forget_after` ago, or the item disappeared so long ago.
     #[must_use]
     pub fn is_forgotten(&self, forget_after: Duration, now: Timestamp) -> bool {
         let older = |since: i64, time: Duration| now.as_second().saturating_sub_unsigned(time.as_secs()) > since;
-        match self.absent_since {
-            Some(since) => older(since, SHOWN_ABSENT),
-            None => older(self.deadline, forget_after),
-        }
+        older(self.absent_since.unwrap_or(self.deadline), forget_after)
     }
 }
 
@@ -160,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn an_item_that_disappears_is_shown_for_two_days_with_its_deadline() {
+    fn an_item_that_disappears_is_shown_with_its_deadline() {
         let mut record = Record::new(at(0));
         record.update(&status(&[1000]), at(200_000));
         let deadline = record.deadline;
@@ -168,7 +194,7 @@ mod tests {
         record.disappeared(at(3000));
         assert_eq!((record.lost, record.last_success, record.deadline), (1, None, deadline));
         let year = Duration::from_secs(31_536_000);
-        assert_eq!([2000 + 172_800, 2001 + 172_800].map(|now| record.is_forgotten(year, at(now))), [false, true]);
+        assert_eq!([2000 + 31_536_000, 2001 + 31_536_000].map(|now| record.is_forgotten(year, at(now))), [false, true]);
         record.update(&status(&[4000]), at(200_000));
         assert!(!record.is_forgotten(year, at(200_000)));
     }

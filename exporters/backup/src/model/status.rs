@@ -5,10 +5,8 @@ use std::time::Duration;
 use jiff::{SignedDuration, Timestamp};
 
 use super::backup::{Backup, Item};
+use super::baseline::{Baseline, Comparison, RECENT};
 use super::schedule::Schedule;
-
-/// So many good backups before the newest one say what is usual.
-const RECENT: usize = 7;
 
 /// What is expected of an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +36,8 @@ pub struct Status {
     pub count: Option<usize>,
     /// The oldest moment that a restore can bring back, if the source knows all backups.
     pub oldest: Option<Timestamp>,
+    /// What later backups are compared with.
+    pub baseline: Option<Baseline>,
 }
 
 /// Medians over the recent good backups.
@@ -55,26 +55,51 @@ impl Status {
     /// Judges the backups of an item.
     #[must_use]
     pub fn of(item: &Item, expected: &Expectation) -> Status {
+        Status::compared(item, expected, &Comparison::default()).0
+    }
+
+    /// The same, comparing them with more than each other. Also returns the good backups, oldest first.
+    #[must_use]
+    pub fn compared<'a>(item: &'a Item, expected: &Expectation, comparison: &Comparison) -> (Status, Vec<&'a Backup>) {
         let mut backups: Vec<&Backup> = item.backups.iter().collect();
         backups.sort_by_key(|backup| (backup.finished, backup.data_time()));
-        let good: Vec<&Backup> = backups.iter().copied().filter(|backup| backup.is_good()).collect();
+        // Of those that are made by hand, one may hold a whole cluster and the next a single folder.
+        let is_unscheduled = expected.schedule == Schedule::Unscheduled;
+        let (good, baseline) = match is_unscheduled || item.sizes_vary {
+            true => (backups.iter().copied().filter(|backup| backup.is_good()).collect(), None),
+            false => comparison.good(&backups),
+        };
         let last_good = good.last().copied();
         let base = last_good.map_or(expected.since, Backup::data_time);
         let is_restorable = |backup: &&&Backup| backup.outcome != super::Outcome::Failed;
         let restorable = (!item.is_excerpt).then(|| backups.iter().filter(is_restorable));
-        Status {
+        let status = Status {
             deadline: deadline(&good, expected),
             interval: expected.schedule.interval(base).unwrap_or_default(),
-            usual: match expected.schedule {
-                // One may hold a whole cluster and the next a single folder.
-                Schedule::Unscheduled => Usual::default(),
-                _ => Usual::of(before_last(&good, backups.last().copied())),
+            usual: match is_unscheduled {
+                true => Usual::default(),
+                false => Usual::beside(&good, backups.last().copied(), comparison, baseline),
             },
+            baseline,
             count: item.count.or_else(|| restorable.clone().map(Iterator::count)),
             oldest: restorable.and_then(|all| all.map(|backup| backup.data_time()).min()),
             last_good: last_good.cloned(),
             last: backups.last().copied().cloned(),
-        }
+        };
+        (status, good)
+    }
+
+    /// The newest backup, if it is not good.
+    #[must_use]
+    pub fn last_bad(&self) -> Option<&Backup> {
+        self.last.as_ref().filter(|_| self.last != self.last_good)
+    }
+
+    /// Whether the newest backup has less than half of what is usual.
+    #[must_use]
+    pub fn has_shrunk(&self) -> bool {
+        let fell = |now: Option<u64>, usual: Option<u64>| now.zip(usual).is_some_and(|(now, usual)| now < usual / 2);
+        self.last.as_ref().is_some_and(|last| fell(last.size, self.usual.size) || fell(last.files, self.usual.files))
     }
 }
 
@@ -102,6 +127,20 @@ fn lag(backup: &Backup, schedule: &Schedule) -> Option<Duration> {
 }
 
 impl Usual {
+    /// What the newest backup, `last`, is compared with.
+    fn beside(good: &[&Backup], last: Option<&Backup>, comparison: &Comparison, baseline: Option<Baseline>) -> Usual {
+        let before = before_last(good, last);
+        let mut compared = &before[before.partition_point(|backup| !comparison.has(backup))..];
+        if compared.is_empty() && comparison.since.is_some() && (before.len() < good.len() || baseline.is_none()) {
+            // The first one after a change on purpose is what is usual now.
+            compared = &good[good.len().saturating_sub(1)..];
+        }
+        let (Usual { size, files, .. }, duration) = (Usual::of(compared), Usual::of(before).duration);
+        // If the newest one is not good, the good ones may have been deleted since.
+        let remembered = baseline.filter(|_| before.len() == good.len()).unwrap_or_default();
+        Usual { size: size.or(remembered.size), files: files.or(remembered.files), duration }
+    }
+
     fn of(good: &[&Backup]) -> Usual {
         let duration = |backup: &Backup| positive(backup.finished.duration_since(backup.started?));
         Usual {

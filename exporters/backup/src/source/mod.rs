@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
 
-use crate::config::{Grace, Interval, Runtime, ScheduleKeys, Target};
+use crate::config::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
 use crate::model::{Place, Reading};
 
 pub mod claims;
@@ -128,6 +128,12 @@ macro_rules! kinds {
             max_runtime: Option<Runtime>,
             asset: Option<String>,
             offsite: Option<bool>,
+            #[serde(default)]
+            retired: Names,
+            usual_since: Option<String>,
+            #[serde(default)]
+            covers: Names,
+            pool: Option<String>,
         }
 
         impl TryFrom<TargetKeys> for Target {
@@ -137,16 +143,24 @@ macro_rules! kinds {
                 let schedule = ScheduleKeys { every: keys.every, cron: keys.cron, timezone: keys.timezone };
                 schedule.parse(&TimeZone::UTC).map_err(|error| error.to_string())?;
                 let place = if keys.offsite == Some(true) { Place::Offsite } else { Place::Home };
-                if keys.offsite.is_some() && keys.asset.is_none() {
-                    return Err("`offsite` says where a copy is; add `asset: NAME`, what it is a copy of".to_owned());
-                }
+                let no_day = |text| format!("`{text}` is no day; expected one such as 2026-12-25");
+                let usual_since = keys.usual_since.map(|text| text.parse().map_err(|_| no_day(text))).transpose()?;
                 let asset = keys.asset.map(|name| (name, place));
                 let mut sources = Vec::new();
                 $(sources.extend(keys.$key.map(SourceConfig::$variant));)+
                 match (sources.pop(), sources.pop()) {
-                    (Some(source), None) => {
-                        Ok(Target { source, schedule, grace: keys.grace, asset, max_runtime: keys.max_runtime })
-                    }
+                    (Some(source), None) => Ok(Target {
+                        source,
+                        schedule,
+                        grace: keys.grace,
+                        asset,
+                        max_runtime: keys.max_runtime,
+                        retired: keys.retired.0,
+                        usual_since,
+                        covers: keys.covers.0,
+                        pool: keys.pool,
+                        is_offsite: place == Place::Offsite,
+                    }),
                     (None, _) => Err(format!("nothing says where the backups are; add one of {}", KINDS.join(", "))),
                     (Some(one), Some(other)) => {
                         Err(format!("a target has one source, found both {} and {}", other.kind(), one.kind()))

@@ -1,0 +1,81 @@
+//! The words for whether a claim or a dataset has a copy on other disks.
+
+use gjallarhorn_metrics::label_values;
+
+label_values! {
+    /// What kind of data it is.
+    pub enum DataType {
+        /// A PersistentVolumeClaim.
+        Claim = "claim",
+        /// A ZFS file system or zvol.
+        Dataset = "dataset",
+    }
+}
+
+label_values! {
+    /// Whether data would survive the loss of its disks. The worst comes first.
+    pub enum State {
+        /// It had a copy, and the newest backups lack it.
+        Dropped = "dropped",
+        /// No copy is known.
+        None = "none",
+        /// Its copy is overdue.
+        Late = "late",
+        /// It cannot be matched safely with a backup.
+        Unknown = "unknown",
+        /// It has no copy yet, and its first one is not due.
+        New = "new",
+        /// It has a copy on other disks that is not overdue.
+        Covered = "covered",
+        /// It is itself a copy of other data.
+        Copy = "copy",
+        /// It needs no backup.
+        Scratch = "scratch",
+    }
+}
+
+label_values! {
+    /// Why data has no copy, or why that is not known. Of several, the first one is told.
+    pub enum Reason {
+        /// It is below a path of a backup that may not go into other file systems.
+        Mount = "mount",
+        /// Its copy may be on the same pool.
+        Storage = "storage",
+        /// A backup has volumes, and does not say which.
+        Unnamed = "unnamed",
+        /// A backup has excludes that cannot be judged.
+        Pattern = "pattern",
+        /// Something copies it that this exporter does not see.
+        Elsewhere = "elsewhere",
+        /// Backups are stored in it, and perhaps other data.
+        HoldsBackups = "holds-backups",
+        /// A target that may hold it has never been read.
+        Unreadable = "unreadable",
+        /// An exclude of a backup names it.
+        Excluded = "excluded",
+        /// Velero skips hostPath volumes.
+        HostPath = "host-path",
+        /// The dataset above it is replicated, and it is not.
+        NotReplicated = "not-replicated",
+        /// Its only snapshots or backups are on its own pool.
+        SamePool = "same-pool",
+        /// No backup that is watched has it.
+        NotIncluded = "not-included",
+        /// There is nothing to explain.
+        Nothing = "none",
+    }
+}
+
+label_values! {
+    /// Where a copy is, seen from its original. The best comes first.
+    pub enum Location {
+        /// In another house.
+        Offsite = "offsite",
+        /// On other disks of this machine or of another.
+        OtherPool = "other-pool",
+        /// Perhaps on the same disks.
+        Unknown = "unknown",
+        /// On the same disks: it is no copy.
+        SamePool = "same-pool",
+    }
+}

@@ -1,0 +1,231 @@
+//! Pure: what is known of a target, from its last reading and from what was remembered before.
+//!
+//! An item that a reading lacks is in one of three states: not visible (nothing changes), removed on purpose, or lost.
+
+use std::collections::BTreeMap;
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::model::{Backup, Comparison, Content, Ended, Gone, Item, Reading, Record, Schedule, Status};
+
+mod plan;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use plan::Plan;
+
+/// Clocks may differ by so much. A backup that is dated further ahead does not count until that time.
+const FAST_CLOCK: SignedDuration = SignedDuration::from_secs(600);
+/// An item that is not watched any more is listed for so long after it has left its source (seconds).
+const LISTED: i64 = 30 * 86_400;
+
+/// What is known of a target.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TargetState {
+    /// By item, also of those that have ended; kept over a restart.
+    pub(crate) records: BTreeMap<String, Record>,
+    /// What the last reading showed of the items that are watched.
+    pub(crate) items: BTreeMap<String, ItemState>,
+    pub(crate) unreadable: Option<u64>,
+    pub(crate) stale_locks: Option<u64>,
+    pub(crate) free_bytes: Option<u64>,
+    pub(crate) stores: BTreeMap<String, Result<(), String>>,
+    pub(crate) incomplete: Option<String>,
+    pub(crate) notes: Vec<String>,
+}
+
+/// An item as the last reading showed it.
+#[derive(Clone, Debug)]
+pub(crate) struct ItemState {
+    pub(crate) status: Status,
+    pub(crate) paused: bool,
+    pub(crate) running_since: Option<Timestamp>,
+    /// When the running backup has taken too long.
+    pub(crate) run_deadline: Option<Timestamp>,
+    pub(crate) verified: Option<Timestamp>,
+    pub(crate) behind: Option<u64>,
+    pub(crate) verify_failed: Option<Timestamp>,
+    pub(crate) problem: Option<String>,
+    /// The time of the newest backup that is dated in the future. It is left out of everything else.
+    pub(crate) in_future: Option<Timestamp>,
+    pub(crate) contents: Vec<Content>,
+    /// Whether its source still schedules or attempts it.
+    is_alive: bool,
+}
+
+impl TargetState {
+    /// A target that has not been read since the start, with what is remembered of it. One that was never read at all is
+    /// expected to have backups from now on.
+    pub(crate) fn remembered(records: BTreeMap<String, Record>, plan: &Plan, now: Timestamp) -> TargetState {
+        let mut state = TargetState { records, ..TargetState::default() };
+        // The configuration may have changed, and the source may stay away for weeks.
+        let differs = |interval| matches!(plan.schedule, Some(Schedule::Every(every)) if every.as_secs() != interval);
+        for record in state.records.values_mut().filter(|record| record.is_expected() && differs(record.interval)) {
+            let item = Item { backups: record.last_good().into_iter().collect(), ..Item::default() };
+            let status = Status::of(&item, &plan.expectation(&item, record.since()));
+            (record.interval, record.deadline) = (status.interval.as_secs(), status.deadline.as_second());
+        }
+        state.retire(plan);
+        state.expect_something(plan, now);
+        state
+    }
+
+    /// The items of which backups are watched.
+    pub(crate) fn watched(&self) -> impl Iterator<Item = (&str, &Record)> {
+        self.records.iter().filter(|(_, record)| record.ended.is_none()).map(|(name, record)| (name.as_str(), record))
+    }
+
+    /// The items that are only listed, and why.
+    pub(crate) fn ended(&self) -> impl Iterator<Item = (&str, &Record, Ended)> {
+        self.records.iter().filter_map(|(name, record)| Some((name.as_str(), record, record.ended?)))
+    }
+
+    /// Whether a good backup of anything is known.
+    pub(crate) fn has_backups(&self) -> bool {
+        self.watched().any(|(_, record)| record.last_success.is_some())
+    }
+
+    /// Whether it has a good backup of everything, and none is overdue.
+    pub(crate) fn is_fresh(&self, now: Timestamp) -> bool {
+        let mut expected = self.watched().map(|(_, record)| record).filter(|record| record.is_expected()).peekable();
+        let is_fresh = |record: &Record| {
+            record.last_success.is_some() && now.as_second() <= record.deadline && record.parts.is_whole()
+        };
+        expected.peek().is_some() && expected.all(is_fresh)
+    }
+
+    /// Takes over a reading.
+    pub(crate) fn read(&mut self, mut reading: Reading, plan: &Plan, now: Timestamp) {
+        self.items.clear();
+        let mut items = std::mem::take(&mut reading.items);
+        if items.keys().all(|name| plan.is_retired(name)) {
+            items.insert(String::new(), Item::default());
+        }
+        for (name, item) in items {
+            let record = self.records.entry(name.clone()).or_insert_with(|| Record::new(now));
+            self.items.insert(name, ItemState::read(item, record, &reading, plan, now));
+        }
+        self.records.retain(|name, _| self.items.contains_key(name) || !reading.replaced.contains(name));
+        self.miss(&reading, now);
+        self.retire(plan);
+        self.forget(plan, now);
+        self.items.retain(|name, _| self.records.get(name).is_some_and(|record| record.ended.is_none()));
+        self.expect_something(plan, now);
+        let Reading { unreadable, stale_locks, free_bytes, stores, incomplete, notes, .. } = reading;
+        (self.unreadable, self.stale_locks, self.free_bytes) = (unreadable, stale_locks, free_bytes);
+        (self.stores, self.incomplete, self.notes) = (stores, incomplete, notes);
+    }
+
+    /// Notes the items that the source does not have any more.
+    fn miss(&mut self, reading: &Reading, now: Timestamp) {
+        // Nobody misses what was made by hand. The item without a name gives way to the first one that has a name.
+        let has_names = self.items.keys().any(|name| !name.is_empty());
+        self.records.retain(|name, record| {
+            self.items.contains_key(name) || (record.is_expected() && !(name.is_empty() && has_names))
+        });
+        // What is missing may be in a backup that cannot be read at this moment.
+        if !is_whole(reading) || reading.unreadable.unwrap_or(0) > 0 {
+            return;
+        }
+        for (name, record) in self.records.iter_mut().filter(|(name, _)| !self.items.contains_key(*name)) {
+            match &reading.gone {
+                Gone::Removed { except } if !except.contains(name) => record.removed(now),
+                _ if record.ended.is_some() => record.removed(now),
+                _ => record.disappeared(now),
+            }
+        }
+    }
+
+    /// Ends the items, and drops the parts, that the configuration names.
+    fn retire(&mut self, plan: &Plan) {
+        for (name, record) in &mut self.records {
+            match record.ended {
+                _ if plan.is_retired(name) => record.ended = Some(Ended::Retired),
+                Some(Ended::Retired) if record.absent_since.is_none() => record.ended = None,
+                _ => {}
+            }
+            let (since, newest) = (plan.usual_since.map(Timestamp::as_second), record.parts.newest);
+            record
+                .parts
+                .all
+                .retain(|name, part| part.last >= newest || (Some(part.last) >= since && !plan.is_retired(name)));
+        }
+    }
+
+    /// Ends the items that have been dead for long, and drops those that were listed long enough.
+    fn forget(&mut self, plan: &Plan, now: Timestamp) {
+        let newest = self.watched().max_by_key(|(_, record)| record.last_success).map(|(name, _)| name.to_owned());
+        for (name, record) in self.records.iter_mut().filter(|(_, record)| record.ended.is_none()) {
+            let is_kept = newest.as_ref() == Some(name) || self.items.get(name).is_some_and(|item| item.is_alive);
+            if !is_kept && record.is_forgotten(plan.forget_after, now) {
+                (record.ended, record.absent_since) = (Some(Ended::Old), record.absent_since.map(|_| now.as_second()));
+            }
+        }
+        let is_listed = |since: i64| now.as_second().saturating_sub(since) <= LISTED;
+        self.records.retain(|_, record| record.ended.is_none() || record.absent_since.is_none_or(is_listed));
+    }
+
+    /// A target without items has one without a name, so that it becomes late.
+    fn expect_something(&mut self, plan: &Plan, now: Timestamp) {
+        if self.watched().next().is_none() {
+            let mut record = Record::new(now);
+            record.update(&Status::of(&Item::default(), &plan.expectation(&Item::default(), record.since())), now);
+            self.records.insert(String::new(), record);
+        }
+    }
+}
+
+impl ItemState {
+    /// Judges an item of a reading, and brings its record up to date.
+    fn read(mut item: Item, record: &mut Record, reading: &Reading, plan: &Plan, now: Timestamp) -> ItemState {
+        let has_backups = !item.backups.is_empty();
+        // A backup that is dated ahead would hide that later ones are missing. If it was good before, the clock here is behind.
+        let newest = record.last_good().map(|last| last.finished).max(now.checked_add(FAST_CLOCK).ok());
+        let in_future = item.backups.extract_if(.., |backup| Some(backup.finished) > newest);
+        let in_future = in_future.map(|backup| backup.finished).max();
+        let is_listed = item.backups.iter().any(|backup| Some(backup.finished.as_second()) == record.last_success);
+        let expected = plan.expectation(&item, record.since());
+        let comparison = Comparison { remembered: record.baseline, since: plan.usual_since };
+        let (mut status, good) = Status::compared(&item, &expected, &comparison);
+        record.parts.update(good.into_iter());
+        let is_newer = |old: &Backup| status.last_good.as_ref().is_none_or(|good| good.finished < old.finished);
+        // Some sources name only the newest backup, or drop old runs. A good one that was seen earlier still counts.
+        let counts = item.is_runs || (item.is_excerpt && has_backups && status.last_good.is_none());
+        if let Some(old) = record.last_good().filter(|old| counts && !is_listed && is_newer(old)) {
+            let Status { last_good, last, deadline, .. } =
+                Status::of(&Item { backups: vec![old], ..Item::default() }, &expected);
+            let last = status.last.take().into_iter().chain(last).max_by_key(|last| last.finished);
+            status = Status { last_good, last, deadline, ..status };
+        }
+        let lost = record.lost;
+        record.update(&status, now);
+        // One that is still there is not lost, even if it does not count as good any more.
+        if is_listed || item.is_runs || !is_whole(reading) {
+            record.lost = lost;
+        }
+        if let Some(originals) = &reading.originals {
+            let newest = record.parts.newest;
+            record.parts.all.retain(|name, part| part.last >= newest || !part.is_listed || originals.contains(name));
+        }
+        let attempts = status.last.iter().map(|last| last.finished).chain(item.running_since);
+        let is_tried = attempts.max().and_then(|last| last.checked_add(plan.forget_after).ok()) >= Some(now);
+        ItemState {
+            run_deadline: item.running_since.and_then(|since| plan.run_deadline(since, &status)),
+            is_alive: is_tried || item.schedule.is_some_and(|schedule| schedule != Schedule::Unscheduled),
+            status,
+            paused: item.paused,
+            running_since: item.running_since,
+            verified: item.verified,
+            behind: item.behind,
+            verify_failed: item.verify_failed,
+            problem: item.problem,
+            in_future,
+            contents: item.contents,
+        }
+    }
+}
+
+/// Whether all of the source was read.
+fn is_whole(reading: &Reading) -> bool {
+    reading.left_out.is_none() && reading.incomplete.is_none()
+}
