@@ -7,6 +7,12 @@ use croner::Cron;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ZonedDateTime};
 
+use dialect::{Dialect, go_duration};
+
+mod dialect;
+#[cfg(test)]
+mod tests;
+
 /// A run that starts this much before its time is the run of that time: clocks differ, and cron rounds.
 const EARLY: SignedDuration = SignedDuration::from_secs(60);
 
@@ -19,6 +25,8 @@ pub enum Schedule {
     Cron(Box<Cron>, TimeZone),
     /// No further backup is expected: made by hand, or of something that does not exist any more.
     Unscheduled,
+    /// At the times of each of these.
+    Several(Vec<Schedule>),
 }
 
 impl Eq for Schedule {}
@@ -43,22 +51,57 @@ pub enum ScheduleError {
 }
 
 impl Schedule {
-    /// Reads what cron, Kubernetes and Velero take: five fields, `@daily` and the like, `@every 6h`, and a time zone before
-    /// them as `CRON_TZ=Europe/Berlin` or `TZ=…`. `zone` is used without one.
+    /// Reads the times of a crontab or of the key `cron`, with the meaning that cron gives them: five fields, or `@daily` and the like.
+    /// It also takes `@every 6h`, and a time zone before the times as `CRON_TZ=Europe/Berlin` or `TZ=…`. `zone` is used without one.
     ///
     /// # Errors
     /// [`ScheduleError`].
     pub fn parse(text: &str, zone: &TimeZone) -> Result<Schedule, ScheduleError> {
-        let text = text.trim();
-        let named = ["CRON_TZ=", "TZ="].iter().find_map(|prefix| text.strip_prefix(prefix));
-        if let Some((name, rest)) = named.and_then(|named| named.split_once(char::is_whitespace)) {
-            return Schedule::parse(rest, &time_zone(name)?);
+        Schedule::read(text, zone, Dialect::Vixie)
+    }
+
+    /// Reads the times of a CronJob or of a Schedule of Velero. A day that never comes, such as 31 February, is the usual way to write
+    /// one that is only started by hand: that is [`Schedule::Unscheduled`].
+    ///
+    /// # Errors
+    /// [`ScheduleError`].
+    pub fn of_kubernetes(text: &str, zone: &TimeZone) -> Result<Schedule, ScheduleError> {
+        match Schedule::read(text, zone, Dialect::Robfig) {
+            Err(ScheduleError::Never(_)) => Ok(Schedule::Unscheduled),
+            read => read,
         }
-        if let Some(interval) = text.strip_prefix("@every ").and_then(go_duration) {
-            return Ok(Schedule::Every(interval));
+    }
+
+    /// Reads a cron line of a policy of kopia. `None` if it is only a comment.
+    ///
+    /// # Errors
+    /// [`ScheduleError`].
+    pub fn of_kopia(line: &str, zone: &TimeZone) -> Result<Option<Schedule>, ScheduleError> {
+        let text = line.split('#').next().unwrap_or_default().trim();
+        (!text.is_empty()).then(|| Schedule::read(text, zone, Dialect::Cronexpr)).transpose()
+    }
+
+    /// One schedule of several: the next run is the earliest of theirs. [`Schedule::Unscheduled`] if there is none.
+    #[must_use]
+    pub fn earliest(mut schedules: Vec<Schedule>) -> Schedule {
+        schedules.retain(|schedule| *schedule != Schedule::Unscheduled);
+        match schedules.len() {
+            0 | 1 => schedules.pop().unwrap_or(Schedule::Unscheduled),
+            _ => Schedule::Several(schedules),
         }
-        let cron = Cron::from_str(text).map_err(|error| ScheduleError::Cron(text.to_owned(), error.to_string()))?;
-        let schedule = Schedule::Cron(Box::new(cron), zone.clone());
+    }
+
+    fn read(text: &str, zone: &TimeZone, dialect: Dialect) -> Result<Schedule, ScheduleError> {
+        let (text, zone) = without_zone(text, zone)?;
+        if let Some(interval) = text.strip_prefix("@every ").map(str::trim).and_then(go_duration)
+            && (dialect == Dialect::Robfig || !interval.is_zero())
+        {
+            return Ok(Schedule::Every(interval.max(Duration::from_secs(1))));
+        }
+        let translated = dialect.translate(text).and_then(|text| Cron::from_str(&text).ok());
+        let cron = translated.map_or_else(|| Cron::from_str(text), Ok);
+        let cron = cron.map_err(|error| ScheduleError::Cron(text.to_owned(), error.to_string()))?;
+        let schedule = Schedule::Cron(Box::new(cron), zone);
         // A year with a 29 February is at most eight years away.
         match schedule.next_after(Timestamp::UNIX_EPOCH) {
             Some(_) => Ok(schedule),
@@ -72,6 +115,7 @@ impl Schedule {
         match self {
             Schedule::Every(interval) => last.checked_add(*interval).ok(),
             Schedule::Cron(cron, zone) => next_run(cron, last.checked_add(EARLY).ok()?.to_zoned_datetime(zone.clone())),
+            Schedule::Several(all) => all.iter().filter_map(|one| one.next_after(last)).min(),
             Schedule::Unscheduled => None,
         }
     }
@@ -81,6 +125,7 @@ impl Schedule {
     pub fn last_before(&self, end: Timestamp) -> Option<Timestamp> {
         match self {
             Schedule::Every(_) | Schedule::Unscheduled => None,
+            Schedule::Several(all) => all.iter().filter_map(|one| one.last_before(end)).max(),
             Schedule::Cron(cron, zone) => {
                 let end = end.checked_add(EARLY).ok()?.to_zoned_datetime(zone.clone());
                 cron.find_previous_occurrence(&end, true).ok().map(|run| run.timestamp())
@@ -93,13 +138,30 @@ impl Schedule {
     pub fn interval(&self, last: Timestamp) -> Option<Duration> {
         match self {
             Schedule::Every(interval) => Some(*interval),
-            Schedule::Cron(..) => {
+            Schedule::Cron(..) | Schedule::Several(_) => {
                 let next = self.next_after(last)?;
                 Duration::try_from(self.next_after(next)?.duration_since(next)).ok()
             }
             Schedule::Unscheduled => None,
         }
     }
+}
+
+/// The times after `CRON_TZ=…` or `TZ=…`, and the zone that they are meant in.
+fn without_zone<'a>(text: &'a str, default: &TimeZone) -> Result<(&'a str, TimeZone), ScheduleError> {
+    let (mut text, mut zone) = (text.trim(), default.clone());
+    while let Some((name, rest)) =
+        ["CRON_TZ=", "TZ="].iter().find_map(|prefix| text.strip_prefix(prefix)?.split_once(char::is_whitespace))
+    {
+        // Go has two more names than the database.
+        zone = match name {
+            "" => TimeZone::UTC,
+            "Local" => default.clone(),
+            name => time_zone(name)?,
+        };
+        text = rest.trim_start();
+    }
+    Ok((text, zone))
 }
 
 fn next_run(cron: &Cron, after: ZonedDateTime) -> Option<Timestamp> {
@@ -112,119 +174,4 @@ fn next_run(cron: &Cron, after: ZonedDateTime) -> Option<Timestamp> {
 /// [`ScheduleError::TimeZone`].
 pub fn time_zone(name: &str) -> Result<TimeZone, ScheduleError> {
     TimeZone::get(name).map_err(|_| ScheduleError::TimeZone(name.to_owned()))
-}
-
-/// `1h30m`, `45s`: the durations of Go that make sense between two backups.
-fn go_duration(text: &str) -> Option<Duration> {
-    let mut rest = text.trim();
-    let mut seconds = 0_u64;
-    while !rest.is_empty() {
-        let (digits, after) = rest.split_at(rest.find(|letter: char| !letter.is_ascii_digit())?);
-        let unit = after.chars().next()?;
-        let worth = match unit {
-            'h' => 3600,
-            'm' => 60,
-            's' => 1,
-            _ => return None,
-        };
-        seconds = seconds.checked_add(digits.parse::<u64>().ok()?.checked_mul(worth)?)?;
-        rest = &after[1..];
-    }
-    (seconds > 0).then_some(Duration::from_secs(seconds))
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    fn at(text: &str) -> Timestamp {
-        text.parse().unwrap()
-    }
-
-    fn berlin(text: &str) -> Schedule {
-        Schedule::parse(text, &time_zone("Europe/Berlin").unwrap()).unwrap()
-    }
-
-    #[test]
-    fn the_next_run_follows_the_last_one() {
-        for (schedule, last, next) in [
-            ("30 2 * * *", "2026-12-18T01:30:05Z", "2026-12-19T01:30:00Z"),
-            // Started by hand, hours before its time: the run of the night is still expected.
-            ("30 2 * * *", "2026-12-17T20:00:00Z", "2026-12-18T01:30:00Z"),
-            // Two seconds early by another machine's clock: that was the run of 02:30.
-            ("30 2 * * *", "2026-12-18T01:29:58Z", "2026-12-19T01:30:00Z"),
-            ("@daily", "2026-12-18T01:00:00Z", "2026-12-18T23:00:00Z"),
-            ("CRON_TZ=UTC 0 3 * * *", "2026-12-18T03:00:01Z", "2026-12-19T03:00:00Z"),
-            ("TZ=America/New_York 0 3 * * *", "2026-12-18T09:00:00Z", "2026-12-19T08:00:00Z"),
-            ("@every 1h30m", "2026-12-18T03:00:00Z", "2026-12-18T04:30:00Z"),
-            ("0 3 29 2 *", "2026-12-18T03:00:00Z", "2028-02-29T02:00:00Z"),
-            ("0 3 * * *", "2028-02-28T02:00:00Z", "2028-02-29T02:00:00Z"),
-            ("0 3 L * *", "2028-01-31T02:00:00Z", "2028-02-29T02:00:00Z"),
-        ] {
-            assert_eq!(berlin(schedule).next_after(at(last)), Some(at(next)), "{schedule} after {last}");
-        }
-    }
-
-    #[test]
-    fn both_nights_of_the_clock_change_have_one_run() {
-        let nightly = berlin("30 2 * * *");
-        // On 28 March 2027 there is no 02:30: cron runs it when the clock has jumped to 03:00.
-        assert_eq!(nightly.next_after(at("2027-03-27T01:30:00Z")), Some(at("2027-03-28T01:00:00Z")));
-        assert_eq!(nightly.next_after(at("2027-03-28T01:00:00Z")), Some(at("2027-03-29T00:30:00Z")));
-        // On 25 October 2026 there are two: the first counts.
-        assert_eq!(nightly.next_after(at("2026-10-24T00:30:00Z")), Some(at("2026-10-25T00:30:00Z")));
-        assert_eq!(nightly.next_after(at("2026-10-25T00:30:00Z")), Some(at("2026-10-26T01:30:00Z")));
-    }
-
-    #[test]
-    fn an_hourly_schedule_has_no_gap_when_the_clocks_change() {
-        let hourly = berlin("0 * * * *");
-        for night in ["2027-03-27T22:00:00Z", "2026-10-24T22:00:00Z"] {
-            let hours = std::iter::successors(Some(at(night)), |last| hourly.next_after(*last)).take(6);
-            let hours: Vec<i64> = hours.map(|run| run.duration_since(at(night)).as_hours()).collect();
-            assert_eq!(hours, [0, 1, 2, 3, 4, 5], "{night}");
-        }
-    }
-
-    #[test]
-    fn the_start_of_a_backup_is_found_when_the_clocks_change() {
-        let nightly = berlin("30 2 * * *");
-        for (end, start) in [
-            ("2027-03-28T01:10:00Z", "2027-03-28T01:00:00Z"),
-            ("2027-03-29T00:40:00Z", "2027-03-29T00:30:00Z"),
-            ("2026-10-25T00:40:00Z", "2026-10-25T00:30:00Z"),
-            ("2026-10-26T01:40:00Z", "2026-10-26T01:30:00Z"),
-        ] {
-            assert_eq!(nightly.last_before(at(end)), Some(at(start)), "{end}");
-        }
-    }
-
-    #[test]
-    fn the_interval_is_that_of_the_next_two_runs() {
-        let hours = |schedule: &str| berlin(schedule).interval(at("2026-12-18T03:00:00Z")).unwrap().as_secs() / 3600;
-        assert_eq!([hours("0 4 * * *"), hours("0 4 * * 0"), hours("@every 6h")], [24, 168, 6]);
-    }
-
-    #[test]
-    fn what_is_no_schedule_is_refused_with_a_reason() {
-        let error = |text: &str| Schedule::parse(text, &TimeZone::UTC).unwrap_err().to_string();
-        assert!(error("30 25 * * *").contains("`30 25 * * *` is no cron expression"), "{}", error("30 25 * * *"));
-        assert!(error("").contains("five fields"), "{}", error(""));
-        assert!(error("CRON_TZ=Europe/Bärlin 0 3 * * *").contains("`Europe/Bärlin`"));
-        assert!(error("0 3 31 2 *").contains("never comes"), "{}", error("0 3 31 2 *"));
-        assert!(error("@every ten minutes").contains("is no cron expression"));
-    }
-
-    proptest! {
-        #[test]
-        fn any_text_is_read_without_a_panic(text in "[-0-9*/,@ a-zA-Z=#L?]{0,40}", last in -2_000_000_000_i64..4_000_000_000) {
-            if let Ok(schedule) = Schedule::parse(&text, &TimeZone::UTC) {
-                let last = Timestamp::from_second(last).unwrap();
-                prop_assert!(schedule.next_after(last).is_none_or(|next| next > last));
-                let _ = schedule.interval(last);
-            }
-        }
-    }
 }

@@ -109,7 +109,7 @@ fn deadline(good: &[&Backup], expected: &Expectation) -> Timestamp {
     let due = match (good.last(), schedule) {
         (None, _) => schedule.next_after(expected.since),
         (Some(last), Schedule::Every(_) | Schedule::Unscheduled) => schedule.next_after(last.finished),
-        (Some(last), Schedule::Cron(..)) => {
+        (Some(last), Schedule::Cron(..) | Schedule::Several(_)) => {
             let lags = recent(good).filter_map(|backup| lag(backup, schedule)).collect();
             let next = schedule.next_after(last.data_time());
             next.and_then(|next| next.checked_add(median(lags).unwrap_or_default()).ok())

@@ -123,7 +123,7 @@ pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
 impl CronJob {
     fn schedule(&self, zone: &TimeZone) -> Result<Schedule, ScheduleError> {
         let zone = self.spec.time_zone.as_deref().map_or_else(|| Ok(zone.clone()), time_zone)?;
-        Schedule::parse(&self.spec.schedule, &zone)
+        Schedule::of_kubernetes(&self.spec.schedule, &zone)
     }
 
     fn item(&self, jobs: &[&Job]) -> Item {

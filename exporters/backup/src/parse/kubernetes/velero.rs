@@ -185,7 +185,7 @@ impl Installation {
 impl Schedule {
     fn item(&self, reading: &mut Reading) -> Item {
         // Velero reads them by the clock of its container, which is set to UTC.
-        let times = model::Schedule::parse(&self.spec.schedule, &TimeZone::UTC);
+        let times = model::Schedule::of_kubernetes(&self.spec.schedule, &TimeZone::UTC);
         let schedule = times.map_err(|error| {
             reading.leave_out(
                 FailureKind::Malformed,
