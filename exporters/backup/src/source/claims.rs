@@ -3,12 +3,67 @@
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::{Failure, FailureKind};
 
+use super::kubernetes::{Api, Resource, Selection, ask};
 use crate::model::original::Claim;
+use crate::parse::kubernetes::claims::{PersistentVolumeClaim, bound};
+
+const CLAIMS: Resource = Resource { group: "", version: "v1", name: "persistentvolumeclaims", part_of: "Kubernetes" };
+const VOLUMES: Resource = Resource { name: "persistentvolumes", ..CLAIMS };
 
 /// Every claim that is bound, of all namespaces. Blocks.
 ///
 /// # Errors
 /// The cluster cannot be asked, or does not allow it.
-pub fn read(_kubeconfig: Option<&SecretFile>) -> Result<Vec<Claim>, Failure> {
-    Err(Failure::new(FailureKind::Unsupported, "list", "PersistentVolumeClaims"))
+pub fn read(kubeconfig: Option<&SecretFile>) -> Result<Vec<Claim>, Failure> {
+    let all = Selection::default();
+    ask(kubeconfig, async |api| Ok(bound(&api.list(&CLAIMS, all).await?, &api.list(&VOLUMES, all).await?)))
+}
+
+/// The claims of a namespace or of all, for a source that works without them too. `None` if they may not be listed.
+///
+/// # Errors
+/// Every other failure. A reading without the claims would take those that were deleted for ones that exist.
+#[expect(dead_code, reason = "used by the sources of a cluster")]
+pub(crate) async fn if_allowed(
+    api: &Api,
+    namespace: Option<&str>,
+) -> Result<Option<Vec<PersistentVolumeClaim>>, Failure> {
+    match api.list(&CLAIMS, Selection { namespace, selector: "" }).await {
+        Err(failure) if matches!(failure.kind, FailureKind::Denied | FailureKind::Absent) => Ok(None),
+        listed => listed.map(Some),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::kubernetes::testing::{ApiServer, response};
+    use super::*;
+    use crate::model::original::Volume;
+
+    fn read_from(server: &ApiServer) -> Result<Vec<Claim>, Failure> {
+        let folder = tempfile::tempdir().unwrap();
+        read(Some(&server.kubeconfig(folder.path())))
+    }
+
+    #[test]
+    fn claims_and_volumes_are_two_lists_of_the_core_group() {
+        let list = |name: &str, spec: &str| {
+            let metadata = format!(r#"{{"name": "{name}", "creationTimestamp": "2026-11-24T06:57:02Z"}}"#);
+            format!(r#"{{"items": [{{"metadata": {metadata}, "spec": {spec}}}]}}"#)
+        };
+        let server = ApiServer::with(&[
+            ("/api/v1/persistentvolumeclaims", &list("photos", r#"{"volumeName": "a"}"#)),
+            ("/api/v1/persistentvolumes", &list("a", r#"{"hostPath": {"path": "/srv/a"}}"#)),
+        ]);
+        let volumes: Vec<Volume> = read_from(&server).unwrap().into_iter().map(|claim| claim.volume).collect();
+        assert_eq!((volumes, server.requests().len()), (vec![Volume::HostPath("/srv/a".to_owned())], 2));
+    }
+
+    #[test]
+    fn the_rule_that_is_missing_is_named() {
+        let failure = read_from(&ApiServer::start(|_| response(403, "{}"))).unwrap_err();
+        let text = gjallarhorn_service::failure::chain(&failure);
+        assert!(text.starts_with("list persistentvolumeclaims: denied"), "{text}");
+        assert!(text.ends_with(r#"apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list]"#), "{text}");
+    }
 }

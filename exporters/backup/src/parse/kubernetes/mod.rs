@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 
+pub mod claims;
 pub mod cronjobs;
 pub mod kubeconfig;
 pub mod velero;
@@ -48,6 +49,11 @@ pub struct Metadata {
     pub uid: String,
     /// When it was created.
     pub creation_timestamp: Timestamp,
+    /// Since when it is being deleted.
+    pub deletion_timestamp: Option<Timestamp>,
+    /// Its annotations.
+    #[serde(default)]
+    pub annotations: Annotations,
     /// Its labels.
     #[serde(default)]
     pub labels: Labels,
@@ -69,6 +75,26 @@ impl Metadata {
 pub struct Owner {
     /// Its uid.
     pub uid: String,
+    /// Its kind.
+    #[serde(default)]
+    pub kind: String,
+}
+
+/// The annotations that are used.
+#[derive(Clone, Debug, Default, Deserialize)]
+pub struct Annotations {
+    /// Whether a claim or a volume needs a backup.
+    #[serde(rename = "gjallarhorn/backup")]
+    pub backup: Option<String>,
+    /// The node for which the volume of a claim was made.
+    #[serde(rename = "volume.kubernetes.io/selected-node")]
+    pub selected_node: Option<String>,
+    /// The driver that made the volume of a claim.
+    #[serde(rename = "volume.kubernetes.io/storage-provisioner")]
+    pub provisioner: Option<String>,
+    /// The claim that a PodVolumeBackup is a copy of.
+    #[serde(rename = "velero.io/pvc-name")]
+    pub velero_claim: Option<String>,
 }
 
 /// The labels that are used.
@@ -80,6 +106,15 @@ pub struct Labels {
     /// The uid of the Backup that a volume was copied for.
     #[serde(rename = "velero.io/backup-uid")]
     pub velero_backup: Option<String>,
+    /// The name of the Backup that a volume was copied for, or that a VolumeSnapshot was taken for.
+    #[serde(rename = "velero.io/backup-name")]
+    pub velero_backup_name: Option<String>,
+    /// The uid of the claim that was copied.
+    #[serde(rename = "velero.io/pvc-uid")]
+    pub velero_claim: Option<String>,
+    /// Set on what VolSync deletes after each run.
+    #[serde(rename = "volsync.backube/cleanup")]
+    pub volsync_cleanup: Option<String>,
 }
 
 /// A page of a list of objects.

@@ -32,6 +32,7 @@ const MANIFEST: &str = "deploy/kubernetes/backup-rbac.yaml";
 /// A kind of object, named as the API and the rules of RBAC name it.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Resource {
+    /// Empty for the core group.
     pub(crate) group: &'static str,
     pub(crate) version: &'static str,
     pub(crate) name: &'static str,
@@ -131,7 +132,8 @@ impl Resource {
     fn path(&self, Selection { namespace, selector }: Selection<'_>, next: &str) -> String {
         let Resource { group, version, name, .. } = self;
         let namespace = namespace.map_or_else(String::new, |name| format!("/namespaces/{}", escaped(name)));
-        let mut path = format!("/apis/{group}/{version}{namespace}/{name}?limit={PAGE}");
+        let api = if group.is_empty() { "/api".to_owned() } else { format!("/apis/{group}") };
+        let mut path = format!("{api}/{version}{namespace}/{name}?limit={PAGE}");
         for (key, value) in [("labelSelector", selector), ("continue", next)] {
             if !value.is_empty() {
                 path += &format!("&{key}={}", escaped(value));
@@ -141,12 +143,14 @@ impl Resource {
     }
 
     fn failed(&self, kind: FailureKind, reason: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> Failure {
-        Failure::new(kind, "list", format!("{}.{}", self.name, self.group)).because(reason)
+        Failure::new(kind, "list", format!("{}.{}", self.name, self.group).trim_end_matches('.')).because(reason)
     }
 
     /// Why the API server did not answer with a list, and what to do about it.
     fn refused(&self, response: &Response) -> Failure {
         let Resource { group, name, part_of, .. } = self;
+        // As the manifest has them.
+        let (group, verbs) = if group.is_empty() { ("\"\"", "list") } else { (*group, "get, list") };
         let (kind, advice) = match response.status {
             401 => (
                 FailureKind::Denied,
@@ -156,7 +160,7 @@ impl Resource {
                 FailureKind::Denied,
                 format!(
                     "run `kubectl apply -f {MANIFEST}`, or allow it: \
-                     apiGroups: [{group}], resources: [{name}], verbs: [get, list]"
+                     apiGroups: [{group}], resources: [{name}], verbs: [{verbs}]"
                 ),
             ),
             404 => (
@@ -182,8 +186,8 @@ fn escaped(text: &str) -> String {
 fn kind(error: &Error) -> FailureKind {
     match error.kind {
         ErrorKind::Timeout => FailureKind::Timeout,
-        ErrorKind::Dns => FailureKind::Absent,
-        ErrorKind::Connect | ErrorKind::Tls => FailureKind::Refused,
+        // `absent` would say that there is no such cluster, for which no alert is sent.
+        ErrorKind::Dns | ErrorKind::Connect | ErrorKind::Tls => FailureKind::Refused,
         ErrorKind::Reset => FailureKind::Lost,
         ErrorKind::BodyTooLarge => FailureKind::Oversized,
         ErrorKind::Malformed | ErrorKind::Unusable => FailureKind::Malformed,
