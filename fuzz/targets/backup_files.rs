@@ -4,10 +4,11 @@
 
 use gjallarhorn_role_backup::model::schedule::time_zone;
 use gjallarhorn_role_backup::parse::dated_name::DatedName;
-use gjallarhorn_role_backup::parse::{canary, run::Run};
+use gjallarhorn_role_backup::parse::{canary, run::Run, zfs_mounts};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = canary::time(bytes);
+    let _ = zfs_mounts::mounted(bytes).chain(zfs_mounts::in_fstab(bytes)).count();
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     if let Some(run) = Run::parse(text) {
         let _ = run.problem();

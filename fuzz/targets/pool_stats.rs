@@ -8,6 +8,8 @@ use gjallarhorn_zfs::parse::{config, properties, redundancy};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let packed = Reply::from_recording(bytes).map_or_else(|_| bytes.to_vec(), |reply| reply.packed);
+    let _ = properties::newest_bookmark(&packed);
+    let _ = properties::properties(&packed).map(|found| found.mount_point_of("tank/data"));
     let Ok(pool) = config::reply(&packed) else { return };
     let _ = evaluate(&pool, Surroundings::default());
     let _ = properties::writable(&pool, &packed);

@@ -8,6 +8,10 @@ pub const OBJSET_STATS: u32 = 0x5a12;
 pub const DATASET_LIST_NEXT: u32 = 0x5a14;
 /// `ZFS_IOC_SNAPSHOT_LIST_NEXT`.
 pub const SNAPSHOT_LIST_NEXT: u32 = 0x5a15;
+/// The request that finds the next object of a dataset.
+pub const NEXT_OBJ: u32 = 0x5a35;
+/// The request for the bookmarks of a dataset.
+pub const GET_BOOKMARKS: u32 = 0x5a44;
 /// `ZFS_IOC_POOL_GET_PROPS`: crashes the kernel when asked of a pool that is not whole.
 pub const POOL_GET_PROPS: u32 = 0x5a27;
 

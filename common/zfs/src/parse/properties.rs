@@ -4,7 +4,7 @@
 //! `module/zfs/dsl_dataset.c`, `dsl_prop_nvlist_add_uint64` in `module/zfs/dsl_prop.c`), the same from 0.8 on.
 
 use super::model::{Pool, Writable};
-use super::nvlist::{self, Limits, Refusal};
+use super::nvlist::{self, Limits, Refusal, Value};
 
 /// What is known of a dataset or a snapshot. `None`: the kernel does not say it, or it does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -19,6 +19,48 @@ pub struct Properties {
     pub snapshots_changed: Option<u64>,
     /// Present while a resumable `zfs receive` runs, and after it was interrupted. It changes when data arrives.
     pub resume_token: Option<String>,
+    /// Bytes that it refers to, before compression: `logicalreferenced`.
+    pub logical_referenced: Option<u64>,
+    /// Bytes of the datasets below it; 0 only if there are none.
+    pub used_by_children: Option<u64>,
+    /// Bytes that were written since the snapshot before it.
+    pub written: Option<u64>,
+    /// The whole name of its newest snapshot; for a clone without any, that of its origin.
+    pub newest_snapshot: Option<String>,
+    /// Its number in the pool: `objsetid`.
+    pub objset: Option<u64>,
+    /// Whether it is a zvol.
+    pub is_volume: bool,
+    /// Whether `readonly` is on.
+    pub is_read_only: bool,
+    /// Whether `canmount` is `off` or `noauto`.
+    pub is_left_unmounted: bool,
+    /// `mountpoint`, unless it is the default: the value, and the dataset that it is set on.
+    pub mount_point: Option<(String, String)>,
+    /// The user property [`BACKUP_PROPERTY`], also if it is inherited.
+    pub backup: Option<String>,
+}
+
+/// The user property that says whether a dataset needs a backup.
+pub const BACKUP_PROPERTY: &str = "gjallarhorn:backup";
+/// `DMU_OST_ZVOL` in `include/sys/fs/zfs.h`.
+const VOLUME: u64 = 3;
+
+impl Properties {
+    /// `mountpoint` of the dataset `name`, as `zfs get` shows it: a path, `legacy` or `none`. `None` for a zvol.
+    #[must_use]
+    pub fn mount_point_of(&self, name: &str) -> Option<String> {
+        let point = match &self.mount_point {
+            None => format!("/{name}"),
+            Some((value, _)) if !value.starts_with('/') => value.clone(),
+            // The source of a value that was received for this very dataset is `$recvd`.
+            Some((value, source)) => match name.strip_prefix(source.as_str()).filter(|rest| rest.starts_with('/')) {
+                Some(rest) => format!("{}{rest}", value.trim_end_matches('/')),
+                None => value.clone(),
+            },
+        };
+        (!self.is_volume).then_some(point)
+    }
 }
 
 /// Reads the properties of a reply.
@@ -28,14 +70,37 @@ pub struct Properties {
 pub fn properties(packed: &[u8]) -> Result<Properties, Refusal> {
     let decoded = nvlist::decode(packed, Limits::POOL)?;
     let number = |name: &str| decoded.list.list(name)?.number("value");
+    let text = |name: &str, key: &str| decoded.list.list(name)?.text(key).map(str::to_owned);
     Ok(Properties {
         creation: number("creation"),
         referenced: number("referenced"),
         available: number("available"),
         // 0: not recorded since the pool was upgraded.
         snapshots_changed: number("snapshots_changed").filter(|time| *time > 0),
-        resume_token: decoded.list.list("receive_resume_token").and_then(|one| one.text("value")).map(str::to_owned),
+        resume_token: text("receive_resume_token", "value"),
+        logical_referenced: number("logicalreferenced"),
+        used_by_children: number("usedbychildren"),
+        written: number("written"),
+        newest_snapshot: text("prevsnap", "value"),
+        objset: number("objsetid"),
+        is_volume: number("type") == Some(VOLUME),
+        is_read_only: number("readonly") == Some(1),
+        is_left_unmounted: number("canmount").is_some_and(|value| value != 1),
+        mount_point: text("mountpoint", "value").zip(text("mountpoint", "source")),
+        backup: text(BACKUP_PROPERTY, "value"),
     })
+}
+
+/// The latest `creation` in a reply to GET_BOOKMARKS, which has the properties of each bookmark (`dsl_bookmark_fetch_props` in
+/// `module/zfs/dsl_bookmark.c`).
+#[must_use]
+pub fn newest_bookmark(packed: &[u8]) -> Option<u64> {
+    let bookmarks = nvlist::decode(packed, Limits::POOL).ok()?.list;
+    let created = |bookmark: &Value<'_>| match bookmark {
+        Value::List(properties) => properties.list("creation")?.number("value"),
+        _ => None,
+    };
+    bookmarks.pairs().filter_map(|(_, bookmark)| created(bookmark)).max()
 }
 
 /// How much can still be written to `pool`, from the reply for its root dataset. `None` if that is unknown, which is also the
@@ -82,6 +147,32 @@ mod tests {
         let never = pack(&[property("snapshots_changed", Item::U64(0))], true);
         assert_eq!(properties(&never), Ok(Properties::default()));
         assert_eq!(properties(b""), Err(Refusal::Short(0)));
+    }
+
+    #[test]
+    fn a_mount_point_is_inherited_with_the_rest_of_the_name() {
+        for (set, expected) in [
+            (None, "/tank/home/eva"),
+            (Some(("/srv", "tank")), "/srv/home/eva"),
+            (Some(("/", "tank")), "/home/eva"),
+            (Some(("/eva", "tank/home/eva")), "/eva"),
+            (Some(("/eva", "$recvd")), "/eva"),
+            (Some(("legacy", "tank")), "legacy"),
+        ] {
+            let text = |key: &str, text: &str| field(key, Item::Text(text.to_owned()));
+            let set = set.map(|(value, source)| Item::List(vec![text("value", value), text("source", source)]));
+            let all: Vec<_> = set.map(|set| field("mountpoint", set)).into_iter().collect();
+            assert_eq!(properties(&pack(&all, true)).unwrap().mount_point_of("tank/home/eva").unwrap(), expected);
+        }
+        let volume = properties(&pack(&[property("type", Item::U64(3))], true)).unwrap();
+        assert_eq!(volume.mount_point_of("tank/disk"), None);
+    }
+
+    #[test]
+    fn the_newest_bookmark_is_found() {
+        let bookmark = |name: &str, time| field(name, Item::List(vec![property("creation", Item::U64(time))]));
+        assert_eq!(newest_bookmark(&pack(&[bookmark("a", 7), bookmark("b", 9), bookmark("c", 8)], true)), Some(9));
+        assert_eq!([newest_bookmark(&pack(&[], true)), newest_bookmark(b"no list")], [None; 2]);
     }
 
     /// A raidz of 1500 bytes with a special mirror and a log beside it: 1000 bytes are for data.

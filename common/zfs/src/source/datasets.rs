@@ -13,7 +13,7 @@ use nix::errno::Errno;
 use super::kernel::{Kernel, refusal};
 use super::machine::Machine;
 use crate::parse::listing::{self, Entry};
-use crate::parse::properties::{Properties, properties};
+use crate::parse::properties::{Properties, newest_bookmark, properties};
 use crate::parse::reply::Reply;
 
 #[cfg(test)]
@@ -38,6 +38,22 @@ pub trait Ask: Send {
     /// # Errors
     /// It cannot be asked, or did not answer in time.
     fn page(&mut self, list: List, name: &str, cookie: u64) -> Result<Reply, Failure>;
+
+    /// The number of objects in a dataset, counted up to `most`; `None` if it is not told.
+    ///
+    /// # Errors
+    /// It cannot be asked, or did not answer in time.
+    fn objects(&mut self, _name: &str, _most: u64) -> Result<Option<u64>, Failure> {
+        Ok(None)
+    }
+
+    /// When the snapshot of the newest bookmark of a dataset was created, in seconds since 1970; `None` if none is told.
+    ///
+    /// # Errors
+    /// It cannot be asked, or did not answer in time.
+    fn newest_bookmark(&mut self, _name: &str) -> Result<Option<u64>, Failure> {
+        Ok(None)
+    }
 }
 
 /// One child process for several threads, which ask in turn.
@@ -49,6 +65,23 @@ impl Ask for Arc<Mutex<Kernel>> {
 
     fn page(&mut self, list: List, name: &str, cookie: u64) -> Result<Reply, Failure> {
         lock(self).page(list, name, cookie, DEADLINE)
+    }
+
+    fn objects(&mut self, name: &str, most: u64) -> Result<Option<u64>, Failure> {
+        Ok(if_told(lock(self).objects(name, most, DEADLINE))?.map(|reply| reply.cookie))
+    }
+
+    fn newest_bookmark(&mut self, name: &str) -> Result<Option<u64>, Failure> {
+        Ok(if_told(lock(self).bookmarks(name, DEADLINE))?.and_then(|reply| newest_bookmark(&reply.packed)))
+    }
+}
+
+/// A reply that one can do without: `None` if the kernel refuses the call, or a recording does not have it.
+fn if_told(reply: Result<Reply, Failure>) -> Result<Option<Reply>, Failure> {
+    match reply {
+        Ok(reply) => Ok((reply.errno == 0).then_some(reply)),
+        Err(failure) if failure.kind == FailureKind::Absent => Ok(None),
+        Err(failure) => Err(failure),
     }
 }
 
@@ -104,6 +137,30 @@ impl Datasets {
             }
         }
         Err(Failure::new(FailureKind::Oversized, "list", name))
+    }
+
+    /// As [`Ask::objects`]. Each file and folder is an object.
+    ///
+    /// # Errors
+    /// As [`Datasets::properties`].
+    pub fn objects(&mut self, name: &str, most: u64) -> Result<Option<u64>, Failure> {
+        self.check(name)?;
+        self.kernel.objects(name, most)
+    }
+
+    /// As [`Ask::newest_bookmark`].
+    ///
+    /// # Errors
+    /// As [`Datasets::properties`].
+    pub fn newest_bookmark(&mut self, name: &str) -> Result<Option<u64>, Failure> {
+        self.check(name)?;
+        self.kernel.newest_bookmark(name)
+    }
+
+    /// The machine that has the datasets.
+    #[must_use]
+    pub fn machine(&self) -> &Machine {
+        &self.machine
     }
 
     fn check(&self, name: &str) -> Result<(), Failure> {

@@ -1,4 +1,5 @@
-//! The ioctl calls of `/dev/zfs` that are used: POOL_STATS, OBJSET_STATS, and two that list datasets and snapshots.
+//! The ioctl calls of `/dev/zfs` that are used: POOL_STATS, OBJSET_STATS, and four that list datasets, snapshots, bookmarks and
+//! the numbers of objects.
 //!
 //! They need no privileges: the module allows them to everyone who can open the device, and udev allows that to all users. The
 //! layout of `zfs_cmd_t` is that of OpenZFS `include/sys/zfs_ioctl.h`. The offsets below were checked by compiling the structs
@@ -30,6 +31,10 @@ pub(super) enum Call {
     Datasets(u64),
     /// `ZFS_IOC_SNAPSHOT_LIST_NEXT`: a page of the snapshots of a dataset, from a position on.
     Snapshots(u64),
+    /// `ZFS_IOC_GET_BOOKMARKS` of a dataset.
+    Bookmarks,
+    /// `ZFS_IOC_NEXT_OBJ`: counts the objects of a dataset, up to this number.
+    Objects(u64),
 }
 
 impl Call {
@@ -40,6 +45,8 @@ impl Call {
             Call::ObjsetStats => 0x5a12,
             Call::Datasets(_) => 0x5a14,
             Call::Snapshots(_) => 0x5a15,
+            Call::Objects(_) => 0x5a35,
+            Call::Bookmarks => 0x5a44,
         }
     }
 }
@@ -60,6 +67,7 @@ mod at {
     pub(super) const DESTINATION_SIZE: usize = 4120;
     pub(super) const DESTINATION_FILLED: usize = 4128;
     pub(super) const COOKIE: usize = 12616;
+    pub(super) const OBJECT: usize = 12656;
 }
 
 /// A buffer larger than `zfs_cmd_t`, aligned for its 64-bit fields.
@@ -73,6 +81,9 @@ pub(super) fn reply(device: &File, call: Call, name: &str, mut buffer: Vec<u8>) 
         return page(device, call, cookie, name, buffer);
     }
     buffer.clear();
+    if let Call::Objects(most) = call {
+        return objects(device, most, name, buffer);
+    }
     buffer.reserve_exact(FIRST_BUFFER);
     match ask(device, call, name, buffer) {
         (Reply { errno, mut packed, .. }, needed) if errno == Errno::ENOMEM as i32 && needed <= LAST_BUFFER => {
@@ -168,6 +179,32 @@ fn next(device: &File, call: Call, cookie: u64, name: &str, simple: bool) -> Res
     put(&mut command, at::NAME, name.as_bytes());
     put(&mut command, at::COOKIE, &cookie.to_ne_bytes());
     put(&mut command, SIMPLE, &[u8::from(simple)]);
+    without_list(device, call, command)
+}
+
+/// Counts the objects of a dataset, up to `most`. The number is the `cookie` of the reply.
+fn objects(device: &File, most: u64, name: &str, packed: Vec<u8>) -> Reply {
+    let mut reply = Reply { errno: 0, cookie: 0, packed };
+    if name.len() >= NAME_BYTES || name.contains('\0') {
+        return Reply { errno: Errno::ENAMETOOLONG as i32, ..reply };
+    }
+    let mut object = 0_u64;
+    while reply.cookie < most {
+        let mut command = Command([0; COMMAND_BYTES]);
+        put(&mut command, at::NAME, name.as_bytes());
+        put(&mut command, at::OBJECT, &object.to_ne_bytes());
+        match without_list(device, Call::Objects(most), command) {
+            Ok(command) => object = number(&command, at::OBJECT),
+            Err(errno) if errno == Errno::ESRCH as i32 => break,
+            Err(errno) => return Reply { errno, ..reply },
+        }
+        reply.cookie += 1;
+    }
+    reply
+}
+
+/// Makes a call whose whole answer is in `command`, which must name no buffer.
+fn without_list(device: &File, call: Call, mut command: Command) -> Result<Command, i32> {
     // SAFETY: the kernel reads and writes `zfs_cmd_t`, which is smaller than `command`. It writes nothing else, because no
     // buffer for properties is given.
     let result = unsafe { nix::libc::ioctl(device.as_raw_fd(), call.request() as _, &raw mut command.0) };

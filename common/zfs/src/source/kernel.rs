@@ -29,6 +29,8 @@ const POOL_STATS: u8 = b'p';
 const OBJSET_STATS: u8 = b'o';
 const DATASETS: u8 = b'd';
 const SNAPSHOTS: u8 = b's';
+const BOOKMARKS: u8 = b'b';
+const OBJECTS: u8 = b'n';
 
 /// What belongs to a dataset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,6 +93,23 @@ impl Kernel {
             List::Snapshots => SNAPSHOTS,
         };
         self.exchange(&[&[call], &cookie.to_le_bytes()[..], name.as_bytes()].concat(), name, deadline)
+    }
+
+    /// Asks for the bookmarks of a dataset. Otherwise as [`Kernel::root_dataset`].
+    ///
+    /// # Errors
+    /// As [`Kernel::pool_stats`].
+    pub fn bookmarks(&mut self, name: &str, deadline: Duration) -> Result<Reply, Failure> {
+        self.ask(BOOKMARKS, name, deadline)
+    }
+
+    /// Counts the objects of a dataset, up to `most`. The number is the `cookie` of the reply. Otherwise as
+    /// [`Kernel::root_dataset`].
+    ///
+    /// # Errors
+    /// As [`Kernel::pool_stats`].
+    pub fn objects(&mut self, name: &str, most: u64, deadline: Duration) -> Result<Reply, Failure> {
+        self.exchange(&[&[OBJECTS], &most.to_le_bytes()[..], name.as_bytes()].concat(), name, deadline)
     }
 
     fn ask(&mut self, call: u8, pool: &str, deadline: Duration) -> Result<Reply, Failure> {
@@ -171,6 +190,10 @@ fn parse(question: &[u8]) -> Result<(Call, &str), Failure> {
     let (call, pool) = match question {
         [POOL_STATS, pool @ ..] => (Call::PoolStats, pool),
         [OBJSET_STATS, pool @ ..] => (Call::ObjsetStats, pool),
+        [BOOKMARKS, name @ ..] => (Call::Bookmarks, name),
+        [OBJECTS, rest @ ..] if let Some((most, name)) = rest.split_first_chunk() => {
+            (Call::Objects(u64::from_le_bytes(*most)), name)
+        }
         [list @ (DATASETS | SNAPSHOTS), rest @ ..] if let Some((cookie, name)) = rest.split_first_chunk() => {
             let cookie = u64::from_le_bytes(*cookie);
             (if *list == DATASETS { Call::Datasets(cookie) } else { Call::Snapshots(cookie) }, name)
@@ -212,6 +235,8 @@ pub(super) fn reply(folder: &Path, call: Call, pool: &str) -> Result<Reply, Fail
         Call::ObjsetStats => "objset_stats",
         Call::Datasets(_) => "datasets",
         Call::Snapshots(_) => "snapshots",
+        Call::Bookmarks => "bookmarks",
+        Call::Objects(_) => "objects",
     };
     let path = folder.join(format!("{pool}.{ending}"));
     if pool.split('/').any(|part| matches!(part, "" | "." | "..")) {

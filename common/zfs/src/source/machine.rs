@@ -99,8 +99,24 @@ impl Machine {
         if names.len() > POOLS_LIMIT {
             return Err(Failure::new(FailureKind::Oversized, "list", folder.display().to_string()));
         }
-        // Only the folders of pools have a file `state`.
-        Ok(names.into_iter().filter(|name| folder.join(name).join("state").exists()).collect())
+        // Only the folders of pools have a file `state`. While the kernel tries an import, it gives the pool a name with `$`.
+        Ok(names
+            .into_iter()
+            .filter(|name| !name.starts_with('$') && folder.join(name).join("state").exists())
+            .collect())
+    }
+
+    /// Whether the file system with this `objsetid` is mounted, in any mount namespace. `None` in a recording, which does not say it.
+    #[must_use]
+    pub fn is_mounted(&self, pool: &str, objset: u64) -> Option<bool> {
+        let exists = self.kstats().join(pool).join(format!("objset-{objset:#x}")).exists();
+        (exists || !self.recording).then_some(exists)
+    }
+
+    /// The folder that the files of the machine are below.
+    #[must_use]
+    pub fn root(&self) -> &Path {
+        &self.root
     }
 
     /// The current state of one pool.

@@ -8,7 +8,7 @@
 //!
 //! # POOL_GET_PROPS is not used
 //!
-//! Only POOL_STATS, OBJSET_STATS and the two calls that list datasets and snapshots exist in this crate. POOL_GET_PROPS would give a
+//! Only POOL_STATS, OBJSET_STATS and the calls that list what belongs to a dataset exist in this crate. POOL_GET_PROPS would give a
 //! few more values, but it crashes the kernel: for a pool that failed to open at boot, the kernel dereferences a null pointer while it
 //! holds the lock of all pools. From then on every `zpool` and `zfs` command hangs until a reboot (tested with 2.3.9, where `zpool
 //! list` causes it too). Therefore not even its request number is in the code.

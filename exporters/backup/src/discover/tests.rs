@@ -10,7 +10,6 @@ use serde::Deserialize;
 use super::cluster::{Access, of_cluster};
 use super::*;
 use crate::source::kubernetes::testing::ApiServer;
-use crate::source::zfs::tests::fake::Fake;
 
 const SECRET: &str = "hunter2";
 
@@ -139,20 +138,6 @@ fn a_script_that_starts_itself_is_read_a_few_times() {
     let script = "/opt/a.sh; /opt/a.sh\n. /opt/a.sh\nbash -c 'sudo -u anna /opt/a.sh'\nrsync -a /srv /mnt\n";
     let files = [("opt/a.sh", script), ("etc/cron.d/a", "1 2 * * * root /opt/a.sh\n")];
     assert_eq!(targets(&discovered(folder.path(), &files, &Config::default())).len(), 1);
-}
-
-#[test]
-fn regular_snapshots_of_a_pool_are_one_target() {
-    let kernel = Fake::new(&["tank", "tank/data", "tank/data/photos", "tank/data/shop", "tank/scratch"]);
-    kernel.snapshot("tank/data/photos", "autosnap_2026-12-18_10:00:01_hourly", 2);
-    kernel.snapshot("tank/data/shop", "autosnap_2026-12-18_00:00:01_daily", 12);
-    kernel.snapshot("tank/scratch", "before-upgrade", 12);
-    let proposal = zfs::of_pool(&mut kernel.datasets(), "tank").unwrap();
-    let findings = Findings { others: proposal.into_iter().collect(), ..Findings::default() };
-    let text = section::text(findings, &Config::default());
-    assert!(text.contains("ZFS snapshots (daily, hourly) of 2 datasets"), "{text}");
-    assert_eq!(targets(&text), [("data".to_owned(), "zfs tank/data".to_owned())]);
-    assert!(zfs::of_pool(&mut Fake::new(&["usb"]).datasets(), "usb").unwrap().is_none());
 }
 
 #[test]

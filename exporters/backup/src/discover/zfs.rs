@@ -1,77 +1,124 @@
-//! Datasets of ZFS whose snapshots are made regularly.
+//! Datasets of ZFS whose snapshots are made regularly, and copies that are received.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_service::{Failure, FailureKind, lock};
-use gjallarhorn_zfs::source::datasets::{Datasets, List};
+use gjallarhorn_service::{FailureKind, lock};
+use gjallarhorn_zfs::source::datasets::Datasets;
 use gjallarhorn_zfs::source::machine::Machine;
+use jiff::Timestamp;
 
+use super::jobs::Times;
 use super::section::{Proposal, clean, scalar};
 use super::{Shared, unread};
-use crate::model::Schedule;
+use crate::model::utc;
 use crate::parse::snapshot_name::Series;
 use crate::source::Paths;
+use crate::source::datasets::survey_pools;
 use crate::source::zfs::child;
+use crate::source::zfs::survey::{self, Survey};
+use crate::source::zfs::tree::{self, path_below};
 
-/// More datasets of one pool are not looked at.
-const MOST_DATASETS: usize = 10_000;
+#[cfg(test)]
+mod tests;
+
+/// Datasets that are copies, each with its original if that is on this machine.
+type Copies<'a> = BTreeMap<&'a str, Option<&'a str>>;
 
 /// Looks through all pools.
 pub(super) fn search(paths: &Paths, findings: &Shared) {
-    let pools = match Machine::new(&paths.root).pools() {
-        Err(failure) if failure.kind == FailureKind::Absent => return,
-        pools => pools,
-    };
-    let found = pools.and_then(|pools| Ok((pools, child::datasets(paths)?)));
-    match found {
-        Ok((pools, _)) if pools.is_empty() => {}
-        Ok((pools, mut datasets)) => pools.iter().for_each(|pool| match of_pool(&mut datasets, pool) {
-            Ok(proposal) => lock(findings).others.extend(proposal),
+    match Machine::new(&paths.root).pools() {
+        Err(failure) if failure.kind == FailureKind::Absent => {}
+        Ok(pools) if pools.is_empty() => {}
+        pools => match pools.and_then(|_| child::datasets(paths)) {
+            Ok(mut datasets) => propose(&mut datasets, utc(gjallarhorn_service::Timestamp::now()), findings),
             Err(failure) => unread(findings, &failure),
-        }),
-        Err(failure) => unread(findings, &failure),
+        },
     }
 }
 
-/// One target for all datasets of a pool whose snapshots are made regularly.
-pub(super) fn of_pool(datasets: &mut Datasets, pool: &str) -> Result<Option<Proposal>, Failure> {
-    let (mut open, mut found, mut series) = (vec![pool.to_owned()], Vec::new(), BTreeSet::new());
-    let mut seen = 0;
-    while let Some(dataset) = open.pop() {
-        seen += 1;
-        if seen > MOST_DATASETS {
-            let why = format!("it has more than {MOST_DATASETS} datasets");
-            return Err(Failure::new(FailureKind::Oversized, "search", format!("the pool {pool}")).because(why));
-        }
-        let mut is_regular = false;
-        datasets.list(List::Snapshots, &dataset, |entry| {
-            let of = Series::of(entry.name);
-            if of.schedule() != Some(Schedule::Unscheduled) {
-                is_regular = true;
-                series.insert(of);
-            }
-        })?;
-        datasets.list(List::Datasets, &dataset, |entry| open.push(format!("{dataset}/{}", entry.name)))?;
-        found.extend(is_regular.then_some(dataset));
+/// One target for the regular snapshots of each pool, and one for each copy.
+fn propose(datasets: &mut Datasets, now: Timestamp, findings: &Shared) {
+    let mut surveys = BTreeMap::new();
+    let (all, unreadable) = match survey_pools(datasets, &mut surveys, now) {
+        Ok(found) => found,
+        Err(failure) => return unread(findings, &failure),
+    };
+    unreadable.iter().for_each(|(_, failure)| unread(findings, failure));
+    let copies = survey::copies(&all, &surveys, now);
+    let tops = tops(&copies, &surveys);
+    let own = all.keys().filter(|name| !name.contains('/')).filter_map(|pool| of_pool(pool, &surveys, &tops));
+    let received = tops.iter().map(|(copy, original)| of_copy(copy, *original));
+    lock(findings).others.extend(own.chain(received));
+}
+
+/// The copies that are below no other. Several that only share a parent without snapshots are one.
+fn tops<'a>(copies: &Copies<'a>, surveys: &BTreeMap<String, Survey>) -> Copies<'a> {
+    let is_top = |name: &str| name.match_indices('/').all(|(end, _)| !copies.contains_key(&name[..end]));
+    let mut groups = BTreeMap::<_, Copies<'a>>::new();
+    for (&copy, &original) in copies.iter().filter(|(name, _)| is_top(name)) {
+        let parents = copy.rsplit_once('/').and_then(|(parent, last)| match original {
+            Some(original) => Some((parent, Some(original.strip_suffix(last)?.strip_suffix('/')?))),
+            None => Some((parent, None)),
+        });
+        groups.entry(parents).or_default().insert(copy, original);
     }
-    let labels: Vec<&str> = series.iter().map(|series| series.label()).collect();
+    let has_only = |parent: &str, group: &Copies<'_>| {
+        let is_in_group = |name: &str| group.keys().any(|copy| path_below(name, copy).is_some());
+        let mut below = surveys.iter().filter(|(name, _)| path_below(name, parent).is_some());
+        below.all(|(name, survey)| !survey.has_snapshots() || is_in_group(name))
+    };
+    let merged = groups.into_iter().flat_map(|(parents, group)| match parents {
+        Some(parents) if group.len() > 1 && has_only(parents.0, &group) => Copies::from([parents]),
+        _ => group,
+    });
+    merged.collect()
+}
+
+/// One target for all datasets of a pool whose snapshots are made there regularly.
+fn of_pool(pool: &str, surveys: &BTreeMap<String, Survey>, copies: &Copies<'_>) -> Option<Proposal> {
+    let is_own = |name: &str| tree::pool(name) == pool && copies.keys().all(|copy| path_below(name, copy).is_none());
+    let (mut found, mut series) = (Vec::new(), BTreeSet::new());
+    for (name, survey) in surveys.iter().filter(|(name, _)| is_own(name)) {
+        // Those of syncoid belong to a copy.
+        let mut regular = survey.series.iter().filter(|of| ![Series::Other, Series::SYNCOID].contains(of)).peekable();
+        found.extend(regular.peek().map(|_| name.as_str()));
+        series.extend(regular.map(|series| series.label()));
+    }
+    let dataset = common(&found)?;
     let count = if found.len() == 1 { "a dataset".to_owned() } else { format!("{} datasets", found.len()) };
-    Ok(common(&found).map(|dataset| Proposal {
+    let mut keys = vec![("dataset", scalar(dataset)), ("recursive", (found.len() > 1).to_string())];
+    let below: Vec<&str> = copies.keys().copied().filter(|copy| path_below(copy, dataset).is_some()).collect();
+    if found.len() > 1 && !below.is_empty() {
+        keys.push(("exclude", serde_json::Value::from(below).to_string()));
+    }
+    let labels = Vec::from_iter(series).join(", ");
+    Some(Proposal {
         name: clean(dataset.rsplit('/').next().unwrap_or(dataset)),
-        about: vec![format!("ZFS snapshots ({}) of {count}. They are lost if the pool is.", labels.join(", "))],
+        about: vec![format!("ZFS snapshots ({labels}) of {count}. They are lost if the pool is.")],
         kind: "zfs",
-        keys: vec![("dataset", scalar(dataset)), ("recursive", (found.len() > 1).to_string())],
+        keys,
         times: None,
-    }))
+    })
+}
+
+/// A copy is due when it is sent, however often its snapshots are made.
+fn of_copy(copy: &str, original: Option<&str>) -> Proposal {
+    let mut keys = vec![("dataset", scalar(copy)), ("recursive", true.to_string())];
+    keys.extend(original.map(|original| ("replica-of", scalar(original))));
+    let of = original.unwrap_or("a dataset of another machine");
+    Proposal {
+        name: clean(copy),
+        about: vec![format!("A ZFS copy of {of}. `every` is the time from one replication to the next.")],
+        kind: "zfs",
+        keys,
+        times: Some(Times::Unknown),
+    }
 }
 
 /// The dataset that all of these are, or are below of.
-fn common(datasets: &[String]) -> Option<&str> {
-    let mut common = datasets.first()?.as_str();
-    let is_below = |dataset: &String, above: &str| {
-        dataset.strip_prefix(above).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-    };
-    while !datasets.iter().all(|dataset| is_below(dataset, common)) {
+fn common<'a>(datasets: &[&'a str]) -> Option<&'a str> {
+    let mut common = *datasets.first()?;
+    while !datasets.iter().all(|dataset| path_below(dataset, common).is_some()) {
         common = common.rsplit_once('/')?.0;
     }
     Some(common)

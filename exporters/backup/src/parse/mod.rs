@@ -14,3 +14,4 @@ pub mod run;
 pub mod s3;
 pub mod shell;
 pub mod snapshot_name;
+pub mod zfs_mounts;

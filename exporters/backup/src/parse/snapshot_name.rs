@@ -39,6 +39,15 @@ const TOOLS: [(&str, &str); 3] =
 const DATE_DIGITS: usize = 8;
 
 impl Series {
+    /// The snapshots that syncoid makes in order to send them. It keeps only the newest one for each copy.
+    pub const SYNCOID: Series = Series::Tool("syncoid");
+
+    /// The labels of all series that are made regularly.
+    pub fn labels() -> impl Iterator<Item = &'static str> {
+        let known = PACES.iter().map(|(_, series)| series.label()).chain(TOOLS.iter().map(|(_, tool)| *tool));
+        known.chain([Series::SYNCOID.label(), Series::Chosen.label()])
+    }
+
     /// The series to which a snapshot of this name belongs (without the dataset and the `@`).
     #[must_use]
     pub fn of(name: &str) -> Series {
@@ -47,6 +56,8 @@ impl Series {
         let pace = words.find_map(|word| PACES.iter().find(|(pace, _)| *pace == word));
         let tool = || TOOLS.iter().find(|(start, _)| begins_like(name, start));
         match (pace, tool()) {
+            // The name of a host and a word of the user's choice follow.
+            _ if has_date && name.starts_with("syncoid_") => Series::SYNCOID,
             (Some((_, series)), _) if has_date => *series,
             (_, Some((_, tool))) => Series::Tool(tool),
             _ => Series::Other,
@@ -72,6 +83,12 @@ impl Series {
             Series::Other => Some(Schedule::Unscheduled),
         }
     }
+}
+
+/// Whether a snapshot was made in order to be sent: by syncoid, znapzend, or the replication of Proxmox.
+#[must_use]
+pub fn is_for_sending(name: &str) -> bool {
+    matches!(Series::of(name), Series::Tool("syncoid" | "znapzend")) || name.starts_with("__replicate_")
 }
 
 fn begins_like(name: &str, start: &str) -> bool {
@@ -116,6 +133,8 @@ mod tests {
             ("daily-2026-12-18_00-00", "daily"),
             ("zrepl_20261218_101112_000", "zrepl"),
             ("2026-12-18-101500", "znapzend"),
+            ("syncoid_odin_2026-12-18:10:00:00-GMT01:00", "syncoid"),
+            ("syncoid_weekly_odin_2026-12-18:10:00:00", "syncoid"),
         ] {
             assert_eq!(Series::of(name).label(), label, "{name}");
         }
@@ -131,7 +150,7 @@ mod tests {
             "auto",
             "auto-2026",
             "zrepl_",
-            "syncoid_odin_2026-12-18:10:00:00-GMT01:00",
+            "syncoid_test",
             "__replicate_100-0_1797595200__",
             "1797595200",
             "",

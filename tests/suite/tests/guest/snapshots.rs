@@ -24,7 +24,8 @@ const CREATE_POOL: &str =
     "/rig/scenario create tank 0 && zfs create tank/data && head -c 1000000 /dev/urandom >/tank/data/photo";
 const TAKE_SNAPSHOT: &str = "zfs snapshot tank/data@autosnap_$(date +%Y-%m-%d_%H:%M:%S)_hourly";
 /// All that may be asked of ZFS for the backup role.
-const ALLOWED: [u32; 3] = [trace::OBJSET_STATS, trace::DATASET_LIST_NEXT, trace::SNAPSHOT_LIST_NEXT];
+const ALLOWED: [u32; 5] =
+    [trace::OBJSET_STATS, trace::DATASET_LIST_NEXT, trace::SNAPSHOT_LIST_NEXT, trace::NEXT_OBJ, trace::GET_BOOKMARKS];
 
 /// One page of the backup role, and the items that are overdue by the clock of the guest.
 fn overdue(guest: &Guest) -> Result<(Page, Vec<String>)> {
@@ -66,7 +67,10 @@ fn a_series_that_stops_and_a_copy_that_falls_behind_are_overdue() -> Result<()> 
 
     let calls = trace::parse(&guest.shell(&format!("cat {TRACE}.*"))?);
     let of_zfs: Vec<&Call> = calls.iter().filter(|call| call.text.contains(", 0x5a")).collect();
-    ensure!(ALLOWED.iter().all(|call| of_zfs.iter().any(|one| one.is_ioctl(*call))), "the trace is blind: {of_zfs:?}");
+    ensure!(
+        ALLOWED[..3].iter().all(|call| of_zfs.iter().any(|one| one.is_ioctl(*call))),
+        "the trace is blind: {of_zfs:?}"
+    );
     let others: Vec<_> = of_zfs.iter().filter(|call| !ALLOWED.iter().any(|allowed| call.is_ioctl(*allowed))).collect();
     ensure!(others.is_empty(), "ZFS was asked for more: {others:?}");
     guest.no_kernel_fault()

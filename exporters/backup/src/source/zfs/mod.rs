@@ -1,22 +1,29 @@
 //! Snapshots of ZFS datasets, and their replication to another pool.
 //!
-//! - [`reader`]: all datasets of a target.
-//! - [`dataset`]: one dataset, whose snapshots are only listed again after some were created or destroyed.
-//! - [`snapshots`]: what is kept of a long list of snapshots, and the item that it makes.
+//! - [`reader`]: when a target is read. [`target`]: all its datasets as one reading. [`dataset`]: one of them.
+//! - [`snapshots`]: what is kept of a long list of snapshots, and the item that it makes. [`pace`]: when the next one is due.
 //! - [`replica`]: which snapshots of a copy came from the original.
-//! - [`child`]: the child process that asks the kernel, shared by all targets.
+//! - [`tree`], [`mounts`], [`data`], [`survey`]: which datasets there are, where they are mounted, whether something is in them, and
+//!   which are copies. The list of all datasets and `discover` use them too.
+//! - [`child`]: the child process that asks the kernel, shared by all.
 
 use serde::Deserialize;
 
 use super::{Open, Paths, Source};
 
 pub(crate) mod child;
+pub(crate) mod data;
 mod dataset;
+pub(crate) mod mounts;
+mod pace;
 mod reader;
 mod replica;
-mod snapshots;
+pub(crate) mod snapshots;
+pub(crate) mod survey;
+mod target;
 #[cfg(test)]
 pub(crate) mod tests;
+pub(crate) mod tree;
 
 use reader::Reader;
 
@@ -55,12 +62,27 @@ impl TryFrom<String> for Name {
 
 impl Name {
     fn pool(&self) -> &str {
-        self.0.split('/').next().unwrap_or_default()
+        tree::pool(&self.0)
     }
 
     /// The dataset at `path` below this one; this one if `path` is empty.
     fn below(&self, path: &str) -> String {
         if path.is_empty() { self.0.clone() } else { format!("{}/{path}", self.0) }
+    }
+}
+
+impl Config {
+    /// Whether it is the copy of a dataset on another pool.
+    fn is_elsewhere(&self) -> bool {
+        self.replica_of.as_ref().is_some_and(|original| original.pool() != self.dataset.pool())
+    }
+
+    /// Whether the dataset at this path is left out, by its own name or that of its original, or is below such a one.
+    fn excludes(&self, path: &str) -> bool {
+        let roots = || std::iter::once(&self.dataset).chain(&self.replica_of);
+        let mut paths =
+            self.exclude.iter().flat_map(|name| roots().filter_map(|root| tree::path_below(&name.0, &root.0)));
+        paths.any(|excluded| !excluded.is_empty() && tree::path_below(path, excluded).is_some())
     }
 }
 
@@ -84,8 +106,7 @@ impl Open for Config {
 
     fn note(&self) -> Option<String> {
         let pool = self.dataset.pool();
-        let is_elsewhere = self.replica_of.as_ref().is_some_and(|original| original.pool() != pool);
         let note = || format!("snapshots are lost if pool {pool} is lost; a backup needs a copy on another pool");
-        (!is_elsewhere).then(note)
+        (!self.is_elsewhere()).then(note)
     }
 }

@@ -1,21 +1,48 @@
 //! The snapshots of one dataset: from a list of any length to a few items.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 use gjallarhorn_service::Failure;
 use gjallarhorn_zfs::parse::listing::Entry;
+use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::source::datasets::{Datasets, List};
 use jiff::Timestamp;
 
-use crate::model::{Backup, Item, Outcome, Schedule};
+use super::pace::slow_schedule;
+use crate::model::{Backup, Item, Outcome};
 use crate::parse::snapshot_name::{Series, matches};
 
 /// So many of the newest snapshots show how often they are made, if their name does not say it.
-const RECENT: usize = 8;
-/// Snapshots whose name says nothing are expected by the default schedule, unless there was more time than this between two of
-/// them. They are never expected more often: some tools make them only in working hours.
-const SLOW: Duration = Duration::from_secs(36 * 3600);
+pub(super) const RECENT: usize = 8;
+/// Before OpenZFS 2.2 the kernel does not say when snapshots were destroyed. They are listed again after this time (seconds).
+const LIST_INTERVAL: i64 = 1800;
+
+/// The state of a dataset and its original when their snapshots are listed.
+#[derive(Debug, Default)]
+pub(super) struct Listing {
+    /// In seconds since 1970; `None` if they were never listed.
+    time: Option<i64>,
+    /// Of each one that exists: when its snapshots last changed, and the name of the newest.
+    changes: [Option<(Option<u64>, Option<String>)>; 2],
+}
+
+impl Listing {
+    pub(super) fn new(datasets: [Option<&Properties>; 2], now: Timestamp) -> Listing {
+        let changes = datasets.map(|one| one.map(|one| (one.snapshots_changed, one.newest_snapshot.clone())));
+        Listing { time: Some(now.as_second()), changes }
+    }
+
+    /// Whether a new list would be the same as this one.
+    pub(super) fn holds_for(&self, new: &Listing) -> bool {
+        let Some((listed, now)) = self.time.zip(new.time) else { return false };
+        let holds = |(changed, _): &(Option<u64>, _)| match changed {
+            // The time has whole seconds: a second change within the same one would not be noticed.
+            Some(changed) => i64::try_from(*changed).is_ok_and(|changed| changed < listed),
+            None => (0..LIST_INTERVAL).contains(&(now - listed)),
+        };
+        self.changes == new.changes && self.changes.iter().flatten().all(holds)
+    }
+}
 
 /// A snapshot in a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,6 +81,13 @@ impl Tally {
             self.newest.insert(place, entry.into());
             self.newest.remove(0);
         }
+    }
+
+    /// Counts these too. Only the oldest and the newest of all are kept.
+    fn merge(&mut self, other: Tally) {
+        self.count += other.count;
+        self.oldest = self.oldest.take().into_iter().chain(other.oldest).min_by_key(|one| one.createtxg);
+        self.newest = Vec::from_iter(self.newest.drain(..).chain(other.newest).max_by_key(|one| one.createtxg));
     }
 
     /// The item that these snapshots of `dataset` make.
@@ -104,21 +138,34 @@ impl Details {
         self.used.extend(detail.map(|detail| (snapshot.guid, detail)));
         Ok(detail)
     }
+
+    /// When a snapshot was created, if there is one.
+    pub(super) fn time(
+        &mut self,
+        datasets: &mut Datasets,
+        dataset: &str,
+        snapshot: Option<&Snapshot>,
+    ) -> Result<Option<Timestamp>, Failure> {
+        let Some(snapshot) = snapshot else { return Ok(None) };
+        Ok(self.read(datasets, dataset, snapshot)?.map(|(created, _)| created))
+    }
 }
 
-fn timestamp(seconds: u64) -> Option<Timestamp> {
+/// A time of the kernel, in seconds since 1970.
+pub(crate) fn timestamp(seconds: u64) -> Option<Timestamp> {
     Timestamp::from_second(i64::try_from(seconds).ok()?).ok()
 }
 
-/// One item for each series of a dataset, or one for all snapshots whose names match `pattern`.
+/// One item for each series of a dataset, or one for all snapshots whose names match `pattern`; and the newest snapshots of all.
 pub(super) fn items(
     datasets: &mut Datasets,
     dataset: &str,
     pattern: Option<&str>,
     details: &mut Details,
-) -> Result<BTreeMap<Series, Item>, Failure> {
-    let mut found: BTreeMap<Series, Tally> = BTreeMap::new();
+) -> Result<(BTreeMap<Series, Item>, Vec<Snapshot>), Failure> {
+    let (mut found, mut all) = (BTreeMap::<Series, Tally>::new(), Tally::default());
     datasets.list(List::Snapshots, dataset, |entry| {
+        all.add(&entry, RECENT);
         let series = match pattern {
             None => Series::of(entry.name),
             Some(pattern) if matches(pattern, entry.name) => Series::Chosen,
@@ -127,19 +174,17 @@ pub(super) fn items(
         let keep = if series.schedule().is_some() { 1 } else { RECENT };
         found.entry(series).or_default().add(&entry, keep);
     })?;
+    // Beside regular snapshots, that of syncoid may be left from a move, or belong to a disk that is plugged in now and then.
+    if found.keys().any(|series| ![Series::SYNCOID, Series::Other].contains(series))
+        && let Some(of_syncoid) = found.remove(&Series::SYNCOID)
+    {
+        found.entry(Series::Other).or_default().merge(of_syncoid);
+    }
     let mut items = BTreeMap::new();
     for (series, tally) in found {
         let item = tally.item(datasets, dataset, details)?;
         let schedule = series.schedule().or_else(|| slow_schedule(&item.backups));
         items.insert(series, Item { schedule, ..item });
     }
-    Ok(items)
-}
-
-/// The schedule of snapshots that are made less often than every day, from the longest time between two of the newest.
-fn slow_schedule(backups: &[Backup]) -> Option<Schedule> {
-    let newest = &backups[backups.len().saturating_sub(RECENT)..];
-    let gaps =
-        newest.windows(2).filter_map(|pair| Duration::try_from(pair[1].finished.duration_since(pair[0].finished)).ok());
-    gaps.max().filter(|gap| *gap > SLOW).map(Schedule::Every)
+    Ok((items, all.newest))
 }

@@ -1,6 +1,9 @@
 //! Targets on a fake kernel, which counts what it is asked.
 
 pub(crate) mod fake;
+mod gaps;
+mod pace;
+mod removable;
 mod replication;
 mod series;
 

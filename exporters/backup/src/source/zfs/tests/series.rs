@@ -22,6 +22,7 @@ fn each_series_is_an_item_with_the_schedule_of_its_name() {
     sanoid(&kernel, "tank/data/photos");
     kernel.snapshot("tank/data", "before-upgrade", 30);
     kernel.snapshot("tank/data/docker/layer", "123456789", 3);
+    kernel.set("tank/data/docker/layer", |layer| layer.backup = Some("none".to_owned()));
     let mut stage = Stage::new(&kernel, "{dataset: tank/data, recursive: true}");
     let reading = stage.read(NOON);
     assert_eq!(

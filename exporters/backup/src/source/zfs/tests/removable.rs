@@ -1,0 +1,50 @@
+//! A pool that is imported only for its backup.
+
+use super::*;
+
+const COPY: &str = "{dataset: usb/data, replica-of: tank/data}";
+
+fn replicated() -> Fake {
+    let kernel = Fake::new(&["tank/data", "usb"]);
+    kernel.snapshot("tank/data", "yesterday", 24);
+    kernel.replicate("tank/data", "usb/data");
+    kernel
+}
+
+impl Stage {
+    /// The age of the newest snapshot in hours or the kind of failure, and the seconds until the next reading.
+    fn outcome(&mut self, now: i64) -> (Result<Option<i64>, FailureKind>, Option<u64>) {
+        let reading = self.reader.read(Timestamp::from_second(now).unwrap());
+        let age = reading.map(|reading| summary(&reading)[0].2).map_err(|failure| failure.kind);
+        (age, self.reader.next_in().map(|time| time.as_secs()))
+    }
+}
+
+#[test]
+fn it_is_read_when_it_appears_and_often_until_it_has_stayed_for_long() {
+    let kernel = replicated();
+    let mut stage = Stage::new(&kernel, COPY);
+    assert_eq!(stage.outcome(NOON - 9 * HOUR), (Ok(Some(24)), Some(10)), "a backup may be running at the start");
+    assert_eq!(stage.outcome(NOON - 8 * HOUR), (Ok(Some(24)), None));
+    kernel.set_imported("usb", false);
+    kernel.forget_questions();
+    assert_eq!(stage.outcome(NOON - 10), (Err(FailureKind::Absent), Some(10)));
+    assert_eq!(kernel.questions(), [""; 0]);
+    kernel.set_imported("usb", true);
+    assert_eq!(stage.outcome(NOON), (Ok(Some(24)), Some(10)));
+    kernel.snapshot("tank/data", "today", 0);
+    kernel.replicate("tank/data", "usb/data");
+    assert_eq!(stage.outcome(NOON + 10), (Ok(Some(0)), Some(10)));
+    assert_eq!(stage.outcome(NOON + 12 * HOUR), (Ok(Some(0)), None));
+    assert_eq!(Stage::new(&kernel, "dataset: tank/data").outcome(NOON).1, None);
+}
+
+#[test]
+fn an_export_during_a_reading_is_no_loss() {
+    let kernel = replicated();
+    let mut stage = Stage::new(&kernel, COPY);
+    kernel.export_meanwhile("usb");
+    assert_eq!(stage.outcome(NOON).0, Err(FailureKind::Absent));
+    kernel.set_imported("usb", true);
+    assert_eq!(stage.outcome(NOON + 10).0, Ok(Some(24)));
+}
