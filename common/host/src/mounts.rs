@@ -1,6 +1,29 @@
-//! `/proc/self/mountinfo`: whether a path is a mount point. Format: proc_pid_mountinfo(5), the fifth field.
+//! `/proc/self/mountinfo`: what is mounted where. Format: proc_pid_mountinfo(5).
 
 use super::octal;
+
+/// A mounted file system.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mount {
+    /// Where it is mounted.
+    pub point: String,
+    /// Its type, such as `ext4`.
+    pub kind: String,
+    /// Its device, dataset or share.
+    pub source: String,
+}
+
+/// Every mount, in the order of the file. A line of another form is left out.
+#[must_use]
+pub fn parse(mountinfo: &[u8]) -> Vec<Mount> {
+    let mount = |line: &[u8]| {
+        let mut fields = line.split(|byte| *byte == b' ').skip(4);
+        let point = octal::unescape(fields.next()?);
+        let mut rest = fields.skip_while(|field| *field != b"-").skip(1).map(octal::unescape);
+        Some(Mount { point, kind: rest.next()?, source: rest.next()? })
+    };
+    mountinfo.split(|byte| *byte == b'\n').filter_map(mount).collect()
+}
 
 /// Whether something is mounted exactly at `point`.
 #[must_use]
@@ -19,6 +42,11 @@ mod tests {
                      611 590 8:2 /var/lib/x/hostname /etc/hostname rw,relatime - ext4 /dev/sda2 rw\n\
                      7 1 0:1 /etc/hosts /a\\040b rw - tmpfs tmpfs rw\n";
         assert!(is_mount_point(text, "/etc/hostname"));
+        let mounts = parse(
+            &[text, &b"9 1 0:5 / /tank rw shared:7 master:1 - zfs tank/my\\040data rw\n1 2 3 4 /cut -"[..]].concat(),
+        );
+        let last = Mount { point: "/tank".to_owned(), kind: "zfs".to_owned(), source: "tank/my data".to_owned() };
+        assert_eq!((mounts.len(), mounts.last()), (4, Some(&last)));
         assert!(is_mount_point(text, "/a b"));
         assert!(!is_mount_point(text, "/etc/hosts"));
         assert!(!is_mount_point(b"\xff\n\n ", "/etc/hostname"));

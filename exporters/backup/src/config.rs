@@ -61,6 +61,8 @@ pub struct Config {
     pub copies: u32,
     /// How many of them in another house.
     pub offsite_copies: u32,
+    /// Which claims and datasets are compared with the backups. With this key the role runs without targets too.
+    pub coverage: Option<crate::coverage::Config>,
     /// Takes what jobs report over HTTP, in the way of healthchecks.io.
     pub pings: Option<pings::Config>,
     /// An item whose last backup was due so long ago is only listed, unless its source still schedules or attempts it.
@@ -77,6 +79,7 @@ impl Default for Config {
             timezone: None,
             copies: 2,
             offsite_copies: 1,
+            coverage: None,
             pings: None,
             forget_after: Span::seconds(365 * 86_400),
         }

@@ -13,6 +13,7 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::source::kernel;
 
 pub use crate::config::Config;
+use crate::coverage::Coverage;
 use crate::explain;
 pub use crate::families::TABLE;
 use crate::pings::Pings;
@@ -41,6 +42,7 @@ const DEADLINE: Duration = Duration::from_secs(300);
 pub fn look(config: &Config, _root: &Path) -> Result<String, Failure> {
     let names: Vec<&str> = config.targets.keys().map(String::as_str).collect();
     match names.len() {
+        0 if config.coverage.is_some() => Ok("no target, and the key `coverage`".to_owned()),
         0 => Err(Failure::new(FailureKind::Absent, "find", "a target in the section `backup:` of the configuration")),
         1 => Ok(format!("1 target: {}", names.concat())),
         count => Ok(format!("{count} targets: {}", names.join(", "))),
@@ -68,6 +70,7 @@ impl Role for Backup {
         let backup = Arc::clone(&self);
         let page = Poll::on_scrape(TARGETS, move |now| {
             backup.results.put(TARGETS, "", now, backup.page(now));
+            backup.coverage.iter().for_each(|coverage| coverage.show(TARGETS, now));
             Ok(())
         });
         let targets = self.targets.iter().enumerate().filter_map(|(index, target)| {
@@ -83,7 +86,8 @@ impl Role for Backup {
             let poll = Poll::every(target.interval, target.kind, read).item(&target.name).deadline(DEADLINE);
             Some(poll.paced_by(&pace).nudged_by(&target.nudge))
         });
-        std::iter::once(page).chain(targets).chain(self.pings.iter().map(Pings::poll)).collect()
+        let lists = self.coverage.iter().flat_map(Coverage::polls);
+        std::iter::once(page).chain(targets).chain(lists).chain(self.pings.iter().map(Pings::poll)).collect()
     }
 
     fn explain(&self, now: Timestamp) -> String {

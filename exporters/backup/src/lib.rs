@@ -7,12 +7,14 @@
 //! - [`history`]: what jobs report of their runs, through the verb `run` or by [`pings`]. Only this part writes, and only into
 //!   our own state folder.
 //! - `observe`: pure, from the model to samples. `explain`: to words.
+//! - [`coverage`]: which claims and datasets have a copy on other disks.
 //! - [`discover`]: looks for backups on a machine that are not watched yet.
 //! - [`role`]: the wiring: one poll for each target. [`exporter`]: what the binary needs to know of the role.
 //!
 //! It reads and changes nothing: no repository is locked, and no request that writes can be built from this crate.
 
 pub mod config;
+pub mod coverage;
 pub mod discover;
 mod explain;
 pub mod exporter;

@@ -19,6 +19,7 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use jiff::civil::Date;
 
 use crate::config::{Config, Target};
+use crate::coverage::Coverage;
 use crate::history::History;
 use crate::model::{AssetCopy, Assets, Needed, Place, Record, Schedule, utc};
 use crate::observe::{self, Shown};
@@ -47,6 +48,7 @@ pub struct Backup {
     /// How many copies each asset needs.
     pub(crate) needed: Needed,
     pub(crate) pings: Option<Arc<Pings>>,
+    pub(crate) coverage: Option<Arc<Coverage>>,
     file: StateFile,
     /// What the file holds.
     stored: Mutex<Records>,
@@ -106,8 +108,10 @@ impl Backup {
             let runs = targets.iter().filter(|target| target.kind == "runs");
             Pings::new(pings, state, runs.map(|target| (target.name.clone(), target.nudge.clone())))
         });
+        let results = Results::new(NAME, health);
         Ok(Backup {
-            results: Results::new(NAME, health),
+            coverage: Coverage::new(config, root, state, &results)?,
+            results,
             pings: pings.transpose()?,
             targets,
             needed: Needed { copies: config.copies, offsite: config.offsite_copies },
@@ -123,6 +127,7 @@ impl Backup {
             runs::add_verification(&mut reading, &target.history);
         }
         let left_out = reading.left_out.clone();
+        let found = self.coverage.as_ref().map(|coverage| (coverage, coverage.find(&target.name, &mut reading)));
         let records = {
             let mut state = lock(&target.state);
             if reading.is_blank && state.0.has_backups() {
@@ -131,6 +136,9 @@ impl Backup {
             }
             state.0.read(reading, &target.plan, utc(now));
             state.1 = Some(now);
+            if let Some((coverage, found)) = found {
+                coverage.learn(&target.name, found, &state.0);
+            }
             state.0.records.clone()
         };
         self.store(&target.name, records);

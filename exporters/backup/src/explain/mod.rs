@@ -102,6 +102,8 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
         let names: Vec<&str> = group.iter().map(|row| row.target.name.as_str()).collect();
         let _ = writeln!(out, "{:<16}{}", group[0].condition.word(), names.join(", "));
     }
+    let (lacking, coverage) = role.coverage.as_ref().map(|coverage| coverage.explain(now)).unwrap_or_default();
+    out += &lacking;
     let forgotten = rows.iter().flat_map(|row| row.state.ended().map(|(name, _, why)| (&row.target.name, name, why)));
     let forgotten: Vec<_> = forgotten
         .filter(|(_, _, why)| *why == Ended::Old)
@@ -122,7 +124,7 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
         let _ = writeln!(out, "\nPings are refused: {}", row.error);
     }
     rows.iter().for_each(|row| row.write(now, &mut out));
-    out
+    out + &coverage
 }
 
 /// `NOT ENOUGH (1 of 2 fresh, 0 of 1 in another house): nas, b2 offsite NOT FRESH`.

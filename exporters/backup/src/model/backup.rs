@@ -104,6 +104,9 @@ pub struct Item {
     pub is_extra: bool,
     /// Whether the size of a backup says nothing about the next: it is not compared.
     pub sizes_vary: bool,
+    /// Whether a newer item may hold all its data, and the source cannot tell. A target that was read before, and does not know the item,
+    /// leaves it out: then it was replaced.
+    pub may_be_replaced: bool,
     /// The data that its good backups hold, where the source knows it.
     pub contents: Vec<Content>,
 }

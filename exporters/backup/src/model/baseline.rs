@@ -60,8 +60,9 @@ impl Comparison {
         Some(backup.finished) >= self.since
     }
 
-    /// The good ones of some backups, oldest first, and their baseline.
-    pub(super) fn good<'a>(&self, backups: &[&'a Backup]) -> (Vec<&'a Backup>, Option<Baseline>) {
+    /// The good ones of some backups, which are given oldest first, and their baseline.
+    #[must_use]
+    pub fn good<'a>(&self, backups: &[&'a Backup]) -> (Vec<&'a Backup>, Option<Baseline>) {
         let remembered = self.remembered.filter(|old| Some(old.at) >= self.since.map(Timestamp::as_second));
         let (mut earlier, later): (Vec<_>, Vec<_>) =
             backups.iter().copied().filter(|backup| backup.is_good()).partition(|backup| !self.has(backup));

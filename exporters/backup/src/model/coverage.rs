@@ -1,6 +1,7 @@
 //! The words for whether a claim or a dataset has a copy on other disks.
 
 use gjallarhorn_metrics::label_values;
+use serde::{Deserialize, Serialize};
 
 label_values! {
     /// What kind of data it is.
@@ -23,7 +24,7 @@ label_values! {
         Late = "late",
         /// It cannot be matched safely with a backup.
         Unknown = "unknown",
-        /// It has no copy yet, and its first one is not due.
+        /// It has no copy yet, and no backup has run since it was created.
         New = "new",
         /// It has a copy on other disks that is not overdue.
         Covered = "covered",
@@ -45,6 +46,8 @@ label_values! {
         Unnamed = "unnamed",
         /// A backup has excludes that cannot be judged.
         Pattern = "pattern",
+        /// A backup has only a part of it, or is too small to have all.
+        Part = "part",
         /// Something copies it that this exporter does not see.
         Elsewhere = "elsewhere",
         /// Backups are stored in it, and perhaps other data.
@@ -68,6 +71,8 @@ label_values! {
 
 label_values! {
     /// Where a copy is, seen from its original. The best comes first.
+    #[derive(Serialize, Deserialize)]
+    #[serde(rename_all = "kebab-case")]
     pub enum Location {
         /// In another house.
         Offsite = "offsite",

@@ -26,7 +26,7 @@ label_values! {
         Present = "present",
         /// It was in an earlier one, and is not in this one.
         Missing = "missing",
-        /// It had data in an earlier one, and has none in this one.
+        /// It had data in an earlier one, and has none in this one, or under 1 % of it.
         Empty = "empty",
     }
 }
@@ -70,7 +70,8 @@ impl PartRecords {
                     None => self.all.entry(name.clone()).or_default(),
                 };
                 (record.named, record.is_listed) = (record.named.max(time), part.is_listed);
-                if part.size != Some(0) && time >= record.last {
+                let fell = part.size.zip(record.size).is_some_and(|(now, before)| now.saturating_mul(100) < before);
+                if part.size != Some(0) && !fell && time >= record.last {
                     (record.last, record.size) = (time, part.size);
                 }
             }

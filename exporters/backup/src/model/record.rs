@@ -42,6 +42,9 @@ pub struct Record {
     /// Since when the source knows nothing of the item any more.
     #[serde(default)]
     pub absent_since: Option<i64>,
+    /// Whether `last_success` passed today's checks of what is good. Releases up to 0.2 also took a log file for a backup.
+    #[serde(default)]
+    pub is_checked: bool,
     /// Why it is only listed, and not watched any more.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ended: Option<Ended>,
@@ -65,6 +68,7 @@ impl Record {
             interval: 0,
             lost: 0,
             absent_since: None,
+            is_checked: true,
             ended: None,
             baseline: None,
             parts: PartRecords::default(),

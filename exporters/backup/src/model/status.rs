@@ -78,6 +78,9 @@ impl Status {
             interval: expected.schedule.interval(base).unwrap_or_default(),
             usual: match is_unscheduled {
                 true => Usual::default(),
+                false if item.sizes_vary => {
+                    Usual { size: None, files: None, ..Usual::of(before_last(&good, backups.last().copied())) }
+                }
                 false => Usual::beside(&good, backups.last().copied(), comparison, baseline),
             },
             baseline,

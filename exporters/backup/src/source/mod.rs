@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use gjallarhorn_metrics::label_values;
 use gjallarhorn_service::Failure;
+use gjallarhorn_service::secret::SecretFile;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
@@ -73,6 +74,16 @@ pub(crate) trait Open {
 
     /// What people should know about such backups.
     fn note(&self) -> Option<String> {
+        None
+    }
+
+    /// The dataset that it receives replicas in.
+    fn replica(&self) -> Option<&str> {
+        None
+    }
+
+    /// The kubeconfig with which it reads a cluster.
+    fn kubeconfig(&self) -> Option<&SecretFile> {
         None
     }
 
@@ -203,6 +214,18 @@ impl SourceConfig {
     #[must_use]
     pub fn note(&self) -> Option<String> {
         self.config().note()
+    }
+
+    pub(crate) fn replica(&self) -> Option<&str> {
+        self.config().replica()
+    }
+
+    pub(crate) fn kubeconfig(&self) -> Option<&SecretFile> {
+        self.config().kubeconfig()
+    }
+
+    pub(crate) fn is_of_cluster(&self) -> bool {
+        matches!(self, SourceConfig::Velero(_) | SourceConfig::CronJobs(_) | SourceConfig::VolumeSnapshots(_))
     }
 
     /// How often it is read.

@@ -36,6 +36,10 @@ impl Open for Config {
         Box::new(self.clone())
     }
 
+    fn kubeconfig(&self) -> Option<&SecretFile> {
+        self.kubeconfig.as_ref()
+    }
+
     fn location(&self) -> String {
         format!("namespace {}", self.namespace)
     }

@@ -31,6 +31,10 @@ impl Open for Config {
         Box::new(self.clone())
     }
 
+    fn kubeconfig(&self) -> Option<&SecretFile> {
+        self.kubeconfig.as_ref()
+    }
+
     fn location(&self) -> String {
         self.namespace.as_ref().map_or_else(|| "all namespaces".to_owned(), |name| format!("namespace {name}"))
     }

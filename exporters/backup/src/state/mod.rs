@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::model::{Backup, Comparison, Content, Ended, Gone, Item, Reading, Record, Schedule, Status};
+use crate::model::{Backup, Comparison, Ended, Gone, Item, Reading, Record, Schedule, Status};
 
 mod plan;
 #[cfg(test)]
@@ -48,7 +48,6 @@ pub(crate) struct ItemState {
     pub(crate) problem: Option<String>,
     /// The time of the newest backup that is dated in the future. It is left out of everything else.
     pub(crate) in_future: Option<Timestamp>,
-    pub(crate) contents: Vec<Content>,
     /// Whether its source still schedules or attempts it.
     is_alive: bool,
 }
@@ -98,6 +97,9 @@ impl TargetState {
     pub(crate) fn read(&mut self, mut reading: Reading, plan: &Plan, now: Timestamp) {
         self.items.clear();
         let mut items = std::mem::take(&mut reading.items);
+        if self.records.keys().any(|name| !name.is_empty()) {
+            items.retain(|name, item| !item.may_be_replaced || self.records.contains_key(name));
+        }
         if items.keys().all(|name| plan.is_retired(name)) {
             items.insert(String::new(), Item::default());
         }
@@ -187,7 +189,11 @@ impl ItemState {
         let expected = plan.expectation(&item, record.since());
         let comparison = Comparison { remembered: record.baseline, since: plan.usual_since };
         let (mut status, good) = Status::compared(&item, &expected, &comparison);
-        record.parts.update(good.into_iter());
+        let since = plan.usual_since.map(Timestamp::as_second);
+        record.parts.all.retain(|_, part| Some(part.last) >= since);
+        let first =
+            good.partition_point(|backup| Some(backup.finished) < plan.usual_since).min(good.len().saturating_sub(1));
+        record.parts.update(good.into_iter().skip(first));
         let is_newer = |old: &Backup| status.last_good.as_ref().is_none_or(|good| good.finished < old.finished);
         // Some sources name only the newest backup, or drop old runs. A good one that was seen earlier still counts.
         let counts = item.is_runs || (item.is_excerpt && has_backups && status.last_good.is_none());
@@ -200,9 +206,10 @@ impl ItemState {
         let lost = record.lost;
         record.update(&status, now);
         // One that is still there is not lost, even if it does not count as good any more.
-        if is_listed || item.is_runs || !is_whole(reading) {
+        if is_listed || item.is_runs || !is_whole(reading) || !record.is_checked {
             record.lost = lost;
         }
+        record.is_checked = true;
         if let Some(originals) = &reading.originals {
             let newest = record.parts.newest;
             record.parts.all.retain(|name, part| part.last >= newest || !part.is_listed || originals.contains(name));
@@ -220,7 +227,6 @@ impl ItemState {
             verify_failed: item.verify_failed,
             problem: item.problem,
             in_future,
-            contents: item.contents,
         }
     }
 }

@@ -97,6 +97,10 @@ impl Open for Config {
         Config { series, ..self.clone() }.open(paths)
     }
 
+    fn replica(&self) -> Option<&str> {
+        self.replica_of.as_ref().map(|_| self.dataset.0.as_str())
+    }
+
     fn location(&self) -> String {
         match &self.replica_of {
             Some(original) => format!("{}, copy of {}", self.dataset.0, original.0),

@@ -94,9 +94,26 @@ fn small_incremental_backups_after_a_full_one_are_good() {
 #[test]
 fn a_backup_that_an_earlier_release_called_good_is_not_lost() {
     let stored = "'': {first-seen: 0, last-success: 7200, last-success-start: 7200, deadline: 11400, interval: 3600}";
-    let mut state = TargetState::remembered(yaml_serde::from_str(stored).unwrap(), &plan(), at(0));
-    state.read(of(&[sized(1, 589_000), sized(2, 0)]), &plan(), at(2 * HOUR));
-    assert_eq!((state.records[""].last_success, state.records[""].lost), (Some(HOUR), 0));
+    // It is empty, or it was a log file and is not listed any more.
+    for backups in [&[sized(1, 589_000), sized(2, 0)][..], &[sized(1, 589_000)]] {
+        let mut state = TargetState::remembered(yaml_serde::from_str(stored).unwrap(), &plan(), at(0));
+        state.read(of(backups), &plan(), at(2 * HOUR));
+        assert_eq!((state.records[""].last_success, state.records[""].lost), (Some(HOUR), 0));
+        state.read(of(&[]), &plan(), at(2 * HOUR));
+        assert_eq!(state.records[""].lost, 1);
+    }
+}
+
+#[test]
+fn an_item_that_was_replaced_does_not_come_back_when_the_proof_is_deleted() {
+    let mut both = reading(&[("new", 2000), ("old", 1000)]);
+    both.items.get_mut("old").unwrap().may_be_replaced = true;
+    for (before, expected) in [(&[][..], &["new", "old"][..]), (&[("new", 2000)], &["new"])] {
+        let mut state = TargetState::default();
+        state.read(reading(before), &plan(), at(2000));
+        state.read(both.clone(), &plan(), at(2000));
+        assert_eq!(names(&state), expected);
+    }
 }
 
 #[test]
@@ -106,6 +123,7 @@ fn a_part_is_named_until_it_is_back_also_after_its_backups_have_expired() {
         (&[][..], &[("db", PartState::Missing), ("photos", PartState::Missing)][..]),
         (&[("db", 0), ("photos", 0)], &[("db", PartState::Empty), ("photos", PartState::Empty)]),
         (&[("photos", 21_000_000)], &[("db", PartState::Missing)]),
+        (&[("db", 9), ("photos", 21_000_000)], &[("db", PartState::Empty)]),
         (&[("db", 1000)], &[("photos", PartState::Missing)]),
     ] {
         let mut state = TargetState::default();

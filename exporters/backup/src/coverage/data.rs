@@ -1,0 +1,128 @@
+//! Pure: claims and datasets as one list of data, each with where it is.
+
+use gjallarhorn_host::mounts::Mount;
+use jiff::Timestamp;
+
+use super::disks::{Disks, is_within, mount_of, short};
+use super::machine::FileSystems;
+use crate::model::coverage::DataType;
+use crate::model::original::{Claim, Dataset, Usage, Volume};
+
+/// What there is to lose.
+#[derive(Clone, Copy)]
+pub(super) struct Originals<'a> {
+    /// The name of this machine.
+    pub(super) host: &'a str,
+    pub(super) file_systems: &'a FileSystems,
+    /// `None` if they are not known.
+    pub(super) claims: Option<&'a [Claim]>,
+    pub(super) datasets: &'a [Dataset],
+}
+
+/// A claim, or a dataset that belongs to none.
+pub(super) struct Data<'a> {
+    pub(super) name: &'a str,
+    pub(super) created: Timestamp,
+    pub(super) claim: Option<&'a Claim>,
+    /// The dataset of this machine that holds it.
+    pub(super) dataset: Option<&'a Dataset>,
+    /// Whether it is all of that dataset, and not a folder in it.
+    pub(super) is_whole: bool,
+    /// Its folder on the host of `disks`.
+    pub(super) path: Option<&'a str>,
+    pub(super) disks: Disks,
+}
+
+impl Data<'_> {
+    pub(super) fn kind(&self) -> DataType {
+        if self.claim.is_some() { DataType::Claim } else { DataType::Dataset }
+    }
+
+    /// Its own dataset.
+    pub(super) fn whole(&self) -> Option<&Dataset> {
+        self.dataset.filter(|_| self.is_whole)
+    }
+
+    pub(super) fn is_scratch(&self) -> bool {
+        self.claim.is_some_and(|claim| claim.is_scratch)
+            || self.dataset.is_some_and(|dataset| dataset.usage == Usage::Scratch)
+    }
+}
+
+impl<'a> Originals<'a> {
+    /// Every claim, and every other dataset with data.
+    pub(super) fn data(self) -> Vec<Data<'a>> {
+        let mut all: Vec<Data<'a>> = self.claims.unwrap_or_default().iter().map(|claim| self.of_claim(claim)).collect();
+        let claimed: std::collections::BTreeSet<String> =
+            all.iter().filter_map(|data| Some(data.whole()?.name.clone())).collect();
+        let datasets = self.datasets.iter().filter(|dataset| dataset.has_data && !claimed.contains(&dataset.name));
+        all.extend(datasets.map(|dataset| Data {
+            name: &dataset.name,
+            created: dataset.created,
+            claim: None,
+            dataset: Some(dataset),
+            is_whole: true,
+            path: dataset.mount_point.as_deref(),
+            disks: Disks::of_dataset(Some(self.host), &dataset.name),
+        }));
+        all
+    }
+
+    pub(super) fn is_here(self, host: Option<&str>) -> bool {
+        host.is_some_and(|host| short(host) == short(self.host))
+    }
+
+    /// The mount point of the file system that a path of this machine is on, and its dataset.
+    pub(super) fn holder(self, path: &str) -> Option<(&'a str, Option<&'a Dataset>)> {
+        // The list of mounts lacks what the sandbox of the exporter hides.
+        let datasets =
+            self.datasets.iter().filter_map(|dataset| Some((dataset.mount_point.as_deref()?, Some(dataset))));
+        let mount = self.mount(path).map(|mount| {
+            (
+                mount.point.as_str(),
+                self.datasets.iter().find(|dataset| mount.kind == "zfs" && dataset.name == mount.source),
+            )
+        });
+        mount
+            .into_iter()
+            .chain(datasets.filter(|(point, _)| is_within(path, point)))
+            .max_by_key(|(point, _)| point.len())
+    }
+
+    fn mount(self, path: &str) -> Option<&'a Mount> {
+        mount_of(&self.file_systems.mounts, path)
+    }
+
+    fn of_claim(self, claim: &'a Claim) -> Data<'a> {
+        let (host, path) = match &claim.volume {
+            Volume::HostPath(path) | Volume::Local(path) => (claim.node.as_deref(), Some(path.as_str())),
+            Volume::Nfs { server, path } => (Some(server.as_str()), Some(path.as_str())),
+            Volume::Dataset(_) | Volume::Other => (claim.node.as_deref(), None),
+        };
+        let disks = Disks { host: host.map(short), name: None };
+        let (name, created) = (&claim.name, claim.created);
+        let data = Data { name, created, claim: Some(claim), dataset: None, is_whole: false, path, disks };
+        match (&claim.volume, path.filter(|_| self.is_here(host))) {
+            (Volume::Dataset(name), _) => {
+                // Its name has the id of the claim, so it is the same one whatever the node is called.
+                let dataset = self.datasets.iter().find(|dataset| dataset.name == *name);
+                let disks = Disks::of_dataset(dataset.map_or(host, |_| Some(self.host)), name);
+                Data {
+                    dataset,
+                    is_whole: true,
+                    path: dataset.and_then(|dataset| dataset.mount_point.as_deref()),
+                    disks,
+                    ..data
+                }
+            }
+            (_, Some(path)) => match self.holder(path) {
+                Some((point, Some(dataset))) => {
+                    let disks = Disks::of_dataset(host, &dataset.name);
+                    Data { dataset: Some(dataset), is_whole: is_within(point, path), disks, ..data }
+                }
+                _ => Data { disks: Disks::of_mount(self.host, self.mount(path)), ..data },
+            },
+            _ => data,
+        }
+    }
+}

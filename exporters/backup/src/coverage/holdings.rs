@@ -1,0 +1,141 @@
+//! What each target holds, as its last reading showed.
+
+use std::time::Duration;
+
+use super::disks::Store;
+use super::machine::Machine;
+use crate::config::Target;
+use crate::model::{Held, Reading, Record, Storage};
+use crate::state::TargetState;
+
+/// What the configuration says of a target, and what it holds.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Holder {
+    /// The kind of its source.
+    pub(super) tool: &'static str,
+    /// The folder or the address of its backups.
+    pub(super) location: String,
+    pub(super) covers: Vec<String>,
+    /// The dataset that its replicas are in or below.
+    pub(super) replica: Option<String>,
+    /// Where the configuration says that its backups are.
+    pub(super) store: Option<Store>,
+    /// `None` until it was read.
+    pub(super) read: Option<Holdings>,
+}
+
+/// What a target holds.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Holdings {
+    /// What its source knows.
+    pub(super) contents: Vec<(Held, Version)>,
+    /// The version of what `covers` names.
+    pub(super) declared: Option<Version>,
+    /// When its newest good backup began, in seconds since 1970.
+    pub(super) newest: Option<i64>,
+    /// The folder of its backups, if they are on this machine.
+    pub(super) folder: Option<String>,
+}
+
+/// A good backup of something.
+#[derive(Clone, Debug)]
+pub(super) struct Version {
+    /// The moment that a restore brings back, in seconds since 1970.
+    pub(super) time: i64,
+    /// When it is overdue.
+    pub(super) deadline: i64,
+    /// Whether a next one is expected.
+    pub(super) is_scheduled: bool,
+    /// Whether it is the newest good backup of its item.
+    pub(super) is_current: bool,
+    pub(super) store: Store,
+}
+
+/// The contents of a reading with where they are stored, before its backups are judged.
+#[derive(Debug, Default)]
+pub(crate) struct Found {
+    contents: Vec<(String, Held, Version)>,
+    folder: Option<(String, Store)>,
+}
+
+impl Holder {
+    pub(super) fn new(target: &Target) -> Holder {
+        Holder {
+            tool: target.source.kind(),
+            location: target.source.location(),
+            covers: target.covers.clone(),
+            replica: target.source.replica().map(str::to_owned),
+            store: target.is_offsite.then_some(Store::Offsite).or_else(|| target.pool.clone().map(Store::Pool)),
+            read: None,
+        }
+    }
+
+    /// Whether it has not been read, and may hold more than is known.
+    pub(super) fn is_unread(&self) -> bool {
+        let knows = ["restic", "kopia", "velero"].contains(&self.tool) || self.replica.is_some();
+        self.read.is_none() && (knows || !self.covers.is_empty())
+    }
+
+    /// Takes the contents out of a reading. Blocks: it follows the path of the backups.
+    pub(super) fn find(&self, reading: &mut Reading, machine: &Machine) -> Found {
+        let mut known: Vec<(Storage, Store)> = Vec::new();
+        let mut store = |storage: Storage| {
+            let found = known.iter().find(|(one, _)| *one == storage).map(|(_, store)| store.clone());
+            found.unwrap_or_else(|| {
+                let told = self.store.clone().filter(|_| storage != Storage::WithOriginal);
+                let store = told.unwrap_or_else(|| machine.store(&storage));
+                known.push((storage, store.clone()));
+                store
+            })
+        };
+        let mut found = Found::default();
+        for (name, item) in &mut reading.items {
+            for content in std::mem::take(&mut item.contents) {
+                let (time, is_current, store) = (content.time.as_second(), content.is_current, store(content.storage));
+                found.contents.push((
+                    name.clone(),
+                    content.held,
+                    Version { time, deadline: 0, is_scheduled: false, is_current, store },
+                ));
+            }
+        }
+        if self.location.starts_with('/') {
+            found.folder = Some((machine.folder(&self.location).0, store(Storage::Folder(self.location.clone()))));
+        }
+        found
+    }
+
+    /// What was found, with the times of the backups that count as good. One without a schedule is overdue after `lasts`.
+    pub(super) fn holdings(&self, found: Found, state: &TargetState, lasts: Duration) -> Holdings {
+        let judged = |(item, held, version): (String, Held, Version)| {
+            let record = state.records.get(&item)?;
+            let time = version.time.min(record.last_success?);
+            let is_scheduled = record.is_expected() && record.ended.is_none();
+            let deadline = if is_scheduled { record.deadline } else { time.saturating_add_unsigned(lasts.as_secs()) };
+            Some((held, Version { time, deadline, is_scheduled, ..version }))
+        };
+        let (folder, store) = found.folder.unzip();
+        let is_snapshots = self.replica.is_none() && ["zfs", "volumesnapshots"].contains(&self.tool);
+        let store = store.or_else(|| self.store.clone()).unwrap_or(if is_snapshots {
+            Store::WithOriginal
+        } else {
+            Store::Declared
+        });
+        let newest = state.watched().filter_map(|(_, record)| record.last_success_start).max();
+        Holdings {
+            newest,
+            contents: found.contents.into_iter().filter_map(judged).collect(),
+            declared: oldest(state, store),
+            folder,
+        }
+    }
+}
+
+/// The oldest of the newest good backups of all items: nothing says which of them holds what `covers` names.
+fn oldest(state: &TargetState, store: Store) -> Option<Version> {
+    let records: Vec<&Record> =
+        state.watched().map(|(_, record)| record).filter(|record| record.is_expected()).collect();
+    let time = records.iter().map(|record| record.last_success_start).min()??;
+    let deadline = records.iter().map(|record| record.deadline).min()?;
+    Some(Version { time, deadline, is_scheduled: true, is_current: true, store })
+}

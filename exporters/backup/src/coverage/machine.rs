@@ -1,0 +1,94 @@
+//! This machine: its name and its file systems.
+
+use std::collections::BTreeMap;
+use std::net::{IpAddr, UdpSocket};
+use std::path::Path;
+
+use gjallarhorn_host::mounts::{self, Mount};
+use gjallarhorn_host::root::Root;
+
+use super::disks::{Disks, Store, mount_of};
+use crate::model::Storage;
+
+/// Enough for a host with many containers.
+const MOUNTS_LIMIT: usize = 4 << 20;
+/// File systems on a disk of this machine. Asking another kind for its size may hang.
+const LOCAL: [&str; 5] = ["ext2", "ext3", "ext4", "xfs", "f2fs"];
+
+/// Reads this machine.
+#[derive(Debug)]
+pub(super) struct Machine {
+    root: Root,
+    /// Its name.
+    pub(super) host: String,
+}
+
+/// The file systems of this machine.
+#[derive(Clone, Debug, Default)]
+pub(super) struct FileSystems {
+    pub(super) mounts: Vec<Mount>,
+    /// Bytes in those that are not ZFS, by mount point.
+    pub(super) used: BTreeMap<String, u64>,
+}
+
+impl Machine {
+    pub(super) fn new(root: &Path, host: Option<String>) -> Machine {
+        let root = Root::new(root);
+        // In a container the kernel says the name of the container.
+        let files = if root.is_own() {
+            ["proc/sys/kernel/hostname", "etc/hostname"]
+        } else {
+            ["etc/hostname", "proc/sys/kernel/hostname"]
+        };
+        let named = || files.iter().find_map(|file| root.text(file, 256).ok()).map(|name| name.trim().to_owned());
+        Machine { host: host.or_else(named).unwrap_or_default(), root }
+    }
+
+    /// None are known in a container without the files of its host.
+    fn mounts(&self) -> Vec<Mount> {
+        let file = if self.root.is_own() { "proc/self/mountinfo" } else { "proc/1/mountinfo" };
+        let mounts = self.root.read(file, MOUNTS_LIMIT).map(|text| mounts::parse(&text)).unwrap_or_default();
+        let is_container = mounts.iter().any(|mount| mount.point == "/etc/hostname");
+        if is_container { Vec::new() } else { mounts }
+    }
+
+    pub(super) fn file_systems(&self) -> FileSystems {
+        let mounts = self.mounts();
+        let used = |mount: &Mount| {
+            let space =
+                nix::sys::statvfs::statvfs(&self.root.place(Path::new(mount.point.trim_start_matches('/')))).ok()?;
+            Some((
+                mount.point.clone(),
+                space.blocks().saturating_sub(space.blocks_free()).saturating_mul(space.fragment_size()),
+            ))
+        };
+        let used = mounts.iter().filter(|mount| LOCAL.contains(&mount.kind.as_str())).filter_map(used).collect();
+        FileSystems { mounts, used }
+    }
+
+    /// A folder without links in its path, and the file system that it is on now.
+    pub(super) fn folder(&self, path: &str) -> (String, Option<Mount>) {
+        let path = self.root.end_of(path.trim_start_matches('/')).unwrap_or_else(|_| path.to_owned());
+        let mount = mount_of(&self.mounts(), &path).cloned();
+        (path, mount)
+    }
+
+    /// Where backups are that were read a moment ago: a USB disk is mounted only then.
+    pub(super) fn store(&self, storage: &Storage) -> Store {
+        match storage {
+            Storage::WithOriginal => Store::WithOriginal,
+            Storage::Pool(pool) => Store::On(Disks::of_dataset(Some(&self.host), pool)),
+            Storage::Folder(path) => Store::On(
+                self.folder(path).1.map(|mount| Disks::of_mount(&self.host, Some(&mount))).unwrap_or_default(),
+            ),
+            Storage::Server(server) => Store::of_server(server, &self.host, is_own(server)),
+            Storage::Cloud => Store::Offsite,
+            Storage::Unknown => Store::On(Disks::default()),
+        }
+    }
+}
+
+/// Whether it is an address of this machine: only such a one can be bound. Nothing is sent.
+fn is_own(server: &str) -> bool {
+    server.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| UdpSocket::bind((address, 0)).is_ok())
+}

@@ -1,0 +1,197 @@
+//! Pure: what all targets together have of one claim or dataset.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use super::data::{Data, Originals};
+use super::disks::{Disks, is_within};
+use super::folders::{Answer, Sized};
+use super::holdings::{Holder, Version};
+use crate::model::Held;
+use crate::model::coverage::{Location, Reason};
+use crate::model::original::{Dataset, Usage, Volume};
+use crate::parse::snapshot_name::matches;
+
+/// A backup, with the name of its target.
+type Of<'a, T> = (&'a str, T, &'a Version);
+
+/// The contents of all targets, sorted by how they are looked up.
+pub(super) struct Index<'a> {
+    holders: &'a BTreeMap<String, Holder>,
+    claims: BTreeMap<&'a str, Vec<Of<'a, Option<&'a String>>>>,
+    datasets: BTreeMap<&'a str, Vec<Of<'a, ()>>>,
+    folders: Vec<Of<'a, Sized<'a>>>,
+    unnamed: Vec<Of<'a, &'a [String]>>,
+    /// The disks of the claims in each namespace.
+    namespaces: BTreeMap<&'a str, Vec<&'a Disks>>,
+}
+
+/// What the targets have of some data.
+#[derive(Default)]
+pub(super) struct Matches<'a> {
+    /// Its backups, each with its target and where it is.
+    pub(super) versions: Vec<Of<'a, Location>>,
+    /// Why it may be in a backup, and that target.
+    pub(super) doubts: Vec<(Reason, &'a str)>,
+    /// Why it is in none, and the target that leaves it out.
+    pub(super) causes: Vec<(Reason, &'a str)>,
+    /// A target whose backup is far too small to hold it.
+    pub(super) too_small: Option<&'a str>,
+    /// Whether a target that could take it has made no backup since it was created.
+    pub(super) is_waiting: bool,
+    /// Whether it is itself a copy.
+    pub(super) is_copy: bool,
+}
+
+/// Whether a pattern names some data, or a dataset or namespace above it.
+pub(super) fn names(patterns: &[String], data: &Data<'_>) -> bool {
+    let names = [Some(data.name), data.dataset.map(|dataset| dataset.name.as_str())].into_iter().flatten();
+    let mut names =
+        names.flat_map(|name| Path::new(name).ancestors()).filter_map(Path::to_str).filter(|name| !name.is_empty());
+    !patterns.is_empty()
+        && names.any(|name| patterns.iter().any(|pattern| matches(pattern.trim_end_matches('/'), name)))
+}
+
+impl<'a> Index<'a> {
+    pub(super) fn new(
+        holders: &'a BTreeMap<String, Holder>,
+        originals: Originals<'a>,
+        all: &'a [Data<'a>],
+    ) -> Index<'a> {
+        let (claims, datasets, namespaces) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        let mut index = Index { holders, claims, datasets, folders: Vec::new(), unnamed: Vec::new(), namespaces };
+        for (target, holder) in holders {
+            for (held, version) in holder.read.iter().flat_map(|read| &read.contents) {
+                match held {
+                    Held::Claim { name, uid } => {
+                        index.claims.entry(name).or_default().push((target, uid.as_ref(), version))
+                    }
+                    Held::Dataset(name) => index.datasets.entry(name).or_default().push((target, (), version)),
+                    Held::Folders(folders) => index.folders.push((target, Sized::new(folders, originals), version)),
+                    Held::SomeClaims(namespaces) => index.unnamed.push((target, namespaces, version)),
+                }
+            }
+        }
+        for data in all.iter().filter(|data| data.claim.is_some()) {
+            index.namespaces.entry(namespace(data)).or_default().push(&data.disks);
+        }
+        index
+    }
+
+    pub(super) fn matches(&self, data: &Data<'_>) -> Matches<'a> {
+        let mut found = Matches::default();
+        self.by_name(data, &mut found);
+        // A backup from before the data was created is of an earlier one with that name.
+        for (target, folders, version) in
+            self.folders.iter().filter(|(_, _, version)| version.time >= data.created.as_second())
+        {
+            match folders.holds(data) {
+                Answer::Yes => self.add(target, version, data, &mut found),
+                _ if !version.is_current => {}
+                Answer::Perhaps(_) if self.location(version, data) == Location::SamePool => {
+                    found.causes.push((Reason::SamePool, target))
+                }
+                Answer::Perhaps(reason) => found.doubts.push((reason, target)),
+                Answer::TooSmall => found.too_small = Some(target),
+                Answer::Excluded => found.causes.push((Reason::Excluded, target)),
+                Answer::No => {}
+            }
+        }
+        for (target, holder) in self.holders {
+            self.by_configuration(target, holder, data, &mut found);
+        }
+        if let Some(dataset) = data.dataset {
+            self.of_dataset(dataset, data, &mut found);
+        }
+        found
+    }
+
+    fn by_name(&self, data: &Data<'_>, found: &mut Matches<'a>) {
+        let datasets = data.dataset.and_then(|dataset| self.datasets.get(dataset.name.as_str()));
+        for (target, (), version) in
+            datasets.into_iter().flatten().filter(|(_, (), version)| version.time >= data.created.as_second())
+        {
+            self.add(target, version, data, found);
+        }
+        let Some(claim) = data.claim else { return };
+        for (target, uid, version) in self.claims.get(data.name).into_iter().flatten() {
+            if uid.is_none_or(|uid| *uid == claim.uid) {
+                self.add(target, version, data, found);
+            }
+        }
+        for (target, namespaces, version) in &self.unnamed {
+            let is_among = namespaces.iter().any(|pattern| matches(pattern, namespace(data)));
+            if is_among
+                && version.is_current
+                && !matches!(claim.volume, Volume::HostPath(_))
+                && self.location(version, data) != Location::SamePool
+            {
+                found.doubts.push((Reason::Unnamed, target));
+            }
+        }
+    }
+
+    fn by_configuration(&self, target: &'a str, holder: &'a Holder, data: &Data<'_>, found: &mut Matches<'a>) {
+        let is_host_path = data.claim.is_some_and(|claim| matches!(claim.volume, Volume::HostPath(_)));
+        let could_take = match holder.tool {
+            "velero" => data.claim.is_some() && !is_host_path,
+            "restic" | "kopia" => data.path.is_some(),
+            _ => holder.replica.is_some() && data.dataset.is_some(),
+        };
+        let is_before = holder.read.as_ref().is_some_and(|read| read.newest < Some(data.created.as_second()));
+        found.is_waiting |= is_before && (could_take || names(&holder.covers, data));
+        let declared = holder.read.as_ref().and_then(|read| read.declared.as_ref());
+        if let Some(version) =
+            declared.filter(|version| names(&holder.covers, data) && version.time >= data.created.as_second())
+        {
+            self.add(target, version, data, found);
+        }
+        if holder.tool == "velero" && is_host_path {
+            found.causes.push((Reason::HostPath, target));
+        }
+        let Some(dataset) = data.whole() else { return };
+        found.is_copy |= holder.replica.as_ref().is_some_and(|replica| is_within(&dataset.name, replica));
+        let folder = holder.read.as_ref().and_then(|read| read.folder.as_deref()).map(Path::new);
+        if let Some((folder, point)) = folder.zip(data.path.map(Path::new)) {
+            found.is_copy |= folder == point;
+            let is_backed_up = found.versions.iter().any(|(of, ..)| *of == target);
+            if holder.tool == "restic" && folder.parent() == Some(point) && !is_backed_up {
+                found.doubts.push((Reason::HoldsBackups, target));
+            }
+        }
+    }
+
+    fn of_dataset(&self, dataset: &Dataset, data: &Data<'_>, found: &mut Matches<'a>) {
+        found.is_copy |= data.is_whole && dataset.usage == Usage::Received;
+        if dataset.has_snapshots {
+            found.causes.push((Reason::SamePool, ""));
+        }
+        let above = Path::new(&dataset.name).ancestors().skip(1).filter_map(|name| self.datasets.get(name.to_str()?));
+        let is_replica = |(_, (), version): &&Of<'_, ()>| self.location(version, data) != Location::SamePool;
+        let replicated = above.flatten().find(is_replica).map(|(target, ..)| (Reason::NotReplicated, *target));
+        let is_seen =
+            self.datasets.get(dataset.name.as_str()).is_some_and(|own| own.iter().any(|one| is_replica(&one)));
+        if dataset.is_sent && !is_seen && replicated.is_none() {
+            found.doubts.push((Reason::Elsewhere, ""));
+        }
+        found.causes.extend(replicated);
+    }
+
+    fn add(&self, target: &'a str, version: &'a Version, data: &Data<'_>, found: &mut Matches<'a>) {
+        let location = self.location(version, data);
+        match location {
+            Location::SamePool => found.causes.push((Reason::SamePool, target)),
+            Location::Unknown if version.is_current => found.doubts.push((Reason::Storage, target)),
+            _ => {}
+        }
+        found.versions.push((target, location, version));
+    }
+
+    fn location(&self, version: &Version, data: &Data<'_>) -> Location {
+        version.store.location(&data.disks, |namespace| self.namespaces.get(namespace).into_iter().flatten().copied())
+    }
+}
+
+fn namespace<'a>(claim: &Data<'a>) -> &'a str {
+    claim.name.split('/').next().unwrap_or_default()
+}

@@ -1,0 +1,235 @@
+//! What would be lost if a disk died now: every claim and dataset, with its newest copy on other disks.
+//!
+//! - `data`: the claims and datasets. `holdings`: what each target holds.
+//! - `matching`, with `folders` and `disks`: which backups have some data, and where they are.
+//! - `verdict`: the state of each. `report`: as samples and as a table.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::results::Results;
+use gjallarhorn_service::role::Poll;
+use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_service::state::StateFile;
+use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
+
+use crate::model::original::{Claim, Dataset};
+use crate::model::{Reading, utc};
+use crate::source::datasets::Lister;
+use crate::source::{Paths, claims};
+use crate::state::TargetState;
+
+mod config;
+mod data;
+mod disks;
+mod folders;
+mod holdings;
+mod machine;
+mod matching;
+mod report;
+#[cfg(test)]
+mod tests;
+mod verdict;
+
+pub use config::Config;
+use data::Originals;
+use holdings::{Found, Holder};
+use machine::{FileSystems, Machine};
+use verdict::{Judge, Memory, Row};
+
+/// The source that lists PersistentVolumeClaims.
+pub const CLAIMS: &str = "claims";
+/// The source that lists ZFS datasets.
+pub const DATASETS: &str = "datasets";
+/// Layout of the state file.
+const VERSION: u32 = 1;
+/// How long a list may take.
+const DEADLINE: Duration = Duration::from_secs(300);
+/// Without a new reading, all data is judged again after this time: a copy becomes late by itself.
+const JUDGED_FOR: Duration = Duration::from_secs(60);
+
+/// The coverage of all data.
+pub(crate) struct Coverage {
+    config: Config,
+    /// How the cluster is reached, if claims are listed.
+    #[expect(clippy::option_option, reason = "without a kubeconfig, the cluster around this machine is asked")]
+    cluster: Option<Option<SecretFile>>,
+    lister: Mutex<Option<Lister>>,
+    interval: Duration,
+    /// The time in which new data gets its first backup.
+    lasts: Duration,
+    machine: Machine,
+    results: Results,
+    file: StateFile,
+    known: Mutex<Known>,
+    /// What the file holds.
+    stored: Mutex<Memory>,
+}
+
+#[derive(Default)]
+struct Known {
+    holders: BTreeMap<String, Holder>,
+    claims: Option<(Timestamp, Vec<Claim>)>,
+    datasets: Option<(Timestamp, Vec<Dataset>)>,
+    file_systems: FileSystems,
+    memory: Memory,
+    /// When the samples were made; `None` if something was read since.
+    judged: Option<Timestamp>,
+}
+
+impl Coverage {
+    /// `None` if there is no data to list.
+    ///
+    /// # Errors
+    /// `unsupported`: a newer version of the exporter wrote the state file.
+    pub(crate) fn new(
+        role: &crate::config::Config,
+        root: &Path,
+        state: &Path,
+        results: &Results,
+    ) -> Result<Option<Arc<Coverage>>, Failure> {
+        let config = role.coverage.clone().unwrap_or_default();
+        let of_target = role.targets.values().find(|target| target.source.is_of_cluster());
+        let kubeconfig = config.kubeconfig.clone().or_else(|| of_target?.source.kubeconfig().cloned());
+        let cluster = config.claims.unwrap_or(of_target.is_some() || kubeconfig.is_some()).then_some(kubeconfig);
+        let paths = Paths { root: root.to_owned(), state: state.to_owned(), target: String::new() };
+        let lister = (config.datasets != Some(false)).then(|| Lister::open(&paths)).flatten();
+        if cluster.is_none() && lister.is_none() && config.datasets != Some(true) {
+            return Ok(None);
+        }
+        let file = StateFile::new(state, "coverage.yaml", VERSION);
+        let memory: Memory = file.load_or_default("coverage")?;
+        let holders = role.targets.iter().map(|(name, target)| (name.clone(), Holder::new(target))).collect();
+        Ok(Some(Arc::new(Coverage {
+            machine: Machine::new(root, config.host.clone()),
+            config,
+            cluster,
+            lister: Mutex::new(lister),
+            interval: role.interval.get(),
+            lasts: role.every.get() + role.grace.map_or(role.every.get() / 3, |grace| grace.get()),
+            results: results.clone(),
+            file,
+            stored: Mutex::new(memory.clone()),
+            known: Mutex::new(Known { holders, memory, ..Known::default() }),
+        })))
+    }
+
+    /// The polls that list the data.
+    pub(crate) fn polls(self: &Arc<Self>) -> Vec<Poll> {
+        let poll = |source, list: fn(&Coverage, Timestamp) -> Result<(), Failure>| {
+            let coverage = Arc::clone(self);
+            let round = move |now| {
+                let outcome = list(&coverage, now);
+                coverage.store(now);
+                outcome
+            };
+            Poll::every(self.interval, source, round).deadline(DEADLINE)
+        };
+        let has_datasets = lock(&self.lister).is_some() || self.config.datasets == Some(true);
+        let claims = self.cluster.as_ref().map(|_| poll(CLAIMS, Coverage::list_claims));
+        claims.into_iter().chain(has_datasets.then(|| poll(DATASETS, Coverage::list_datasets))).collect()
+    }
+
+    fn list_claims(&self, now: Timestamp) -> Result<(), Failure> {
+        let (claims, file_systems) =
+            (claims::read(self.cluster.as_ref().and_then(Option::as_ref))?, self.machine.file_systems());
+        let mut known = lock(&self.known);
+        (known.claims, known.file_systems, known.judged) = (Some((now, claims)), file_systems, None);
+        Ok(())
+    }
+
+    fn list_datasets(&self, now: Timestamp) -> Result<(), Failure> {
+        let no_zfs = || {
+            Failure::new(FailureKind::Unsupported, "list", "datasets")
+                .because("`coverage` asks for them, and this machine has no ZFS")
+        };
+        let (mut listed, file_systems) =
+            (lock(&self.lister).as_mut().ok_or_else(no_zfs)?.read()?, self.machine.file_systems());
+        let mut known = lock(&self.known);
+        (known.datasets, known.file_systems, known.judged) = (Some((now, listed.datasets)), file_systems, None);
+        listed.unreadable.pop().map_or(Ok(()), |(_, failure)| Err(failure))
+    }
+
+    /// Takes the contents out of the reading of a target. Blocks.
+    pub(crate) fn find(&self, target: &str, reading: &mut Reading) -> Found {
+        let holder = lock(&self.known).holders.get_mut(target).map(|holder| Holder { read: None, ..holder.clone() });
+        holder.map(|holder| holder.find(reading, &self.machine)).unwrap_or_default()
+    }
+
+    /// Takes over what was found, once the state of the target has the same reading.
+    pub(crate) fn learn(&self, target: &str, found: Found, state: &TargetState) {
+        let mut known = lock(&self.known);
+        if let Some(holder) = known.holders.get_mut(target) {
+            holder.read = Some(holder.holdings(found, state, self.lasts));
+        }
+        known.judged = None;
+    }
+
+    fn rows(&self, known: &mut Known, now: Timestamp) -> Vec<Row> {
+        fn current<'a, T>(
+            list: Option<&'a (Timestamp, Vec<T>)>,
+            is_current: impl Fn(Timestamp) -> bool,
+        ) -> Option<&'a [T]> {
+            list.filter(|(read, _)| is_current(*read)).map(|(_, list)| list.as_slice())
+        }
+        let originals = Originals {
+            host: &self.machine.host,
+            file_systems: &known.file_systems,
+            claims: current(known.claims.as_ref(), |read| self.results.is_current(CLAIMS, read, now)),
+            datasets: current(known.datasets.as_ref(), |read| self.results.is_current(DATASETS, read, now))
+                .unwrap_or_default(),
+        };
+        let lasts = self.lasts.as_secs().try_into().unwrap_or(i64::MAX);
+        Judge { config: &self.config, holders: &known.holders, originals, lasts, now: utc(now).as_second() }
+            .rows(&mut known.memory)
+    }
+
+    /// Puts the samples beside those of the targets, as an item of their source.
+    pub(crate) fn show(&self, source: &str, now: Timestamp) {
+        let mut known = lock(&self.known);
+        if known.judged.is_none_or(|judged| now.since(judged) >= JUDGED_FOR) {
+            self.results.put(source, "coverage", now, report::samples(&self.rows(&mut known, now)));
+            known.judged = Some(now);
+        }
+    }
+
+    /// Writes the state file if something in it has changed.
+    fn store(&self, now: Timestamp) {
+        let mut stored = lock(&self.stored);
+        let mut known = lock(&self.known);
+        self.rows(&mut known, now);
+        if known.memory != *stored {
+            stored.clone_from(&known.memory);
+            drop(known);
+            if let Err(failure) = self.file.store(&*stored) {
+                tracing::warn!(error = chain(&failure), "cannot store which data had a copy");
+            }
+        }
+    }
+
+    /// The lines for the top of `explain`, and the table for its end.
+    pub(crate) fn explain(&self, now: Timestamp) -> (String, String) {
+        let rows = self.rows(&mut lock(&self.known), now);
+        let (mut board, mut table) = (report::board(&rows), "\nWhat would be lost with its disks\n".to_owned());
+        let health = self.results.health(now);
+        for row in health.iter().filter(|row| [CLAIMS, DATASETS].contains(&row.source) && row.state != "ok") {
+            let _ = writeln!(board, "{:<16}the list of {}", "cannot be read", row.source);
+            let _ = writeln!(
+                table,
+                "  The {} cannot be listed: {}",
+                row.source,
+                if row.error.is_empty() { row.state } else { &row.error }
+            );
+        }
+        if rows.is_empty() {
+            table.push_str("  No claim or dataset with data is known.\n");
+        } else {
+            table += &report::table(&rows, utc(now).as_second());
+        }
+        (board, table)
+    }
+}

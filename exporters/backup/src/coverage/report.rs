@@ -1,0 +1,122 @@
+//! Pure: the coverage as samples, and as a table for people.
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+use std::time::Duration;
+
+use gjallarhorn_metrics::Snapshot;
+use gjallarhorn_service::text::{ago, bytes};
+
+use super::verdict::{Copy, Row};
+use crate::families as family;
+use crate::model::coverage::{Location, Reason, State};
+
+/// Three for each of 10,000 claims and datasets.
+const SERIES_LIMIT: usize = 30_000;
+
+/// The samples. Past the limit, the states are dropped last.
+pub(super) fn samples(rows: &[Row]) -> Snapshot {
+    let mut out = Snapshot::builder(SERIES_LIMIT);
+    for Row { state, kind, name, reason, target, .. } in rows {
+        out.push(&family::DATA_STATE, [kind.word(), name, state.word(), reason.word(), target], 1_u64);
+    }
+    for Row { kind, name, copy, size, .. } in rows {
+        if let Some(Copy { target, tool, time, place, .. }) = copy {
+            out.push(&family::DATA_COPY, [kind.word(), name, target, tool, place.word()], *time);
+        }
+        out.push_some(&family::DATA_SIZE, [kind.word(), name], *size);
+    }
+    out.finish()
+}
+
+/// The lines for the top of `explain`: what would be lost, or may be.
+pub(super) fn board(rows: &[Row]) -> String {
+    let mut out = String::new();
+    for (state, title) in [(State::Dropped, "DROPPED OUT"), (State::None, "NO COPY"), (State::Unknown, "copy unknown")]
+    {
+        let names: Vec<&str> = rows.iter().filter(|row| row.state == state).map(|row| row.name.as_str()).collect();
+        let more = names.len().checked_sub(10).filter(|more| *more > 0).map(|more| format!(" and {more} more"));
+        if !names.is_empty() {
+            let _ = writeln!(out, "{title:<16}{}{}", names[..names.len().min(10)].join(", "), more.unwrap_or_default());
+        }
+    }
+    out
+}
+
+/// One line for each claim and dataset, and what to do about each reason.
+pub(super) fn table(rows: &[Row], now: i64) -> String {
+    let cells = |row: &Row| {
+        let why = if row.reason == Reason::Nothing { "" } else { row.reason.word() };
+        let size = row.size.map(bytes).unwrap_or_default();
+        let copy = row.copy.as_ref().map(|copy| newest(copy, now)).unwrap_or_default();
+        [row.state.word().to_owned(), why.to_owned(), row.kind.word().to_owned(), row.name.clone(), size, copy]
+    };
+    let head = ["STATE", "WHY", "TYPE", "DATA", "SIZE", "NEWEST COPY"].map(str::to_owned);
+    let lines: Vec<[String; 6]> = std::iter::once(head).chain(rows.iter().map(cells)).collect();
+    let widths: [usize; 6] =
+        std::array::from_fn(|column| lines.iter().map(|line| line[column].chars().count()).max().unwrap_or(0));
+    let mut out = String::new();
+    for line in &lines {
+        let padded: Vec<String> =
+            line.iter().zip(widths).map(|(cell, width)| format!("{cell:<0$}", width.min(50))).collect();
+        let _ = writeln!(out, "  {}", padded.join("  ").trim_end());
+    }
+    let reasons: BTreeSet<Reason> =
+        rows.iter().map(|row| row.reason).filter(|reason| *reason != Reason::Nothing).collect();
+    if !reasons.is_empty() {
+        out.push('\n');
+    }
+    for reason in reasons.iter().rev() {
+        let _ = writeln!(out, "  {:<16}{}", reason.word(), advice(*reason));
+    }
+    if rows.iter().any(|row| matches!(row.state, State::None | State::Dropped)) {
+        out.push_str("  If data needs no backup: zfs set gjallarhorn:backup=none DATASET, or kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none\n");
+    }
+    out
+}
+
+fn newest(Copy { target, tool, time, place, .. }: &Copy, now: i64) -> String {
+    let place = match place {
+        Location::Offsite => "off-site",
+        Location::OtherPool => "on another pool",
+        Location::Unknown => "perhaps on the same pool",
+        Location::SamePool => "on the same pool",
+    };
+    let age = Duration::from_secs(now.saturating_sub(*time).try_into().unwrap_or(0));
+    format!("{target} ({tool}), {}, {place}", ago(age))
+}
+
+fn advice(reason: Reason) -> &'static str {
+    match reason {
+        Reason::NotIncluded => "No target has it. If a job copies it, add `covers: NAME` to the target of that job.",
+        Reason::SamePool => {
+            "Its snapshots or backups are on its own pool, and are lost with it. Copy it to other disks."
+        }
+        Reason::NotReplicated => {
+            "The dataset above it is replicated, and this one is not. Send it too, as with syncoid --recursive."
+        }
+        Reason::HostPath => {
+            "Velero skips hostPath volumes, MicroK8s' default storage. Back up the folder on its node, or move the claim to OpenEBS."
+        }
+        Reason::Excluded => "An exclude of the backup names it.",
+        Reason::Unreadable => "A target that may hold it has not been read since the start.",
+        Reason::HoldsBackups => "A repository is in it. If nothing else is, mark it as scratch.",
+        Reason::Elsewhere => {
+            "It seems to be copied by something that this exporter does not see. Add a target for that job, with `covers: NAME`."
+        }
+        Reason::Pattern => {
+            "The excludes of a backup cannot be judged. If it is in that backup, add `covers: NAME` to the target."
+        }
+        Reason::Part => {
+            "A backup holds only a part of it, or is too small for all. If the rest is not needed, add `covers: NAME` to the target."
+        }
+        Reason::Unnamed => {
+            "A backup does not say which volumes it has. If this is one of them, add `covers: NAME` to the target."
+        }
+        Reason::Storage => "Its backup may be on the same disks. Add `pool: NAME` to the target, or `offsite: true`.",
+        Reason::Mount => {
+            "A backup of the folder above it may not enter other file systems. Give its mount point to the backup program."
+        }
+        Reason::Nothing => "",
+    }
+}

@@ -1,0 +1,71 @@
+//! Which datasets a backup of folders holds.
+
+use super::*;
+
+const RESTIC: &str = "targets: {r: {restic: {repository: /usb/restic}}}";
+const COVERED: (State, Reason) = (State::Covered, Reason::Nothing);
+const NONE: (State, Reason) = (State::None, Reason::NotIncluded);
+const MOUNT: (State, Reason) = (State::Unknown, Reason::Mount);
+const PART: (State, Reason) = (State::Unknown, Reason::Part);
+
+fn usb() -> Storage {
+    Storage::Folder("/usb/restic".to_owned())
+}
+
+#[test]
+fn a_dataset_below_a_path_is_covered_only_if_the_size_of_the_backup_shows_it() {
+    let datasets = vec![
+        dataset("tank", 2),
+        dataset("tank/mail", 5),
+        dataset("tank/photos", 100),
+        dataset("tank/music", 50),
+        dataset("tank2", 1),
+    ];
+    for (paths, gibibytes, expected) in [
+        (&["/tank"][..], Some(150), [COVERED; 4]),
+        // --one-file-system
+        (&["/tank"], Some(2), [COVERED, MOUNT, NONE, NONE]),
+        // An --exclude-file names the music.
+        (&["/tank"], Some(107), [PART, PART, COVERED, PART]),
+        // restic before 0.17
+        (&["/tank"], None, [COVERED, MOUNT, MOUNT, MOUNT]),
+        (&["/tank/mail/", "/tank/photos"], None, [NONE, COVERED, COVERED, NONE]),
+        // The photos were not mounted.
+        (&["/tank/mail", "/tank/photos"], Some(5), [NONE, PART, PART, NONE]),
+        (&["/tank/photos/2026"], Some(20), [NONE, NONE, PART, NONE]),
+        (&["/"], Some(165), [COVERED; 4]),
+        (&["/"], Some(8), [MOUNT, MOUNT, NONE, MOUNT]),
+    ] {
+        let house = House::new(RESTIC, None, datasets.clone());
+        house.read("r", [item(&usb(), [of_folders(paths, &[], gibibytes.map(|size| size * GIB))])]);
+        let found = ["tank", "tank/mail", "tank/photos", "tank/music"].map(|name| house.verdict(name));
+        assert_eq!(found, expected, "{paths:?} {gibibytes:?}");
+        assert!(paths == ["/"] || house.verdict("tank2") == NONE);
+    }
+}
+
+#[test]
+fn the_same_path_on_another_host_is_other_data() {
+    let storage = "/var/snap/microk8s/common/default-storage";
+    let on = |name, node| claim(name, node, Volume::HostPath(format!("{storage}/one")));
+    let claims = vec![on("a/here", "odin"), on("a/there", "pi-2"), Claim { node: None, ..on("a/anywhere", "") }];
+    let house = House::new(RESTIC, Some(claims), Vec::new());
+    let verdicts = |host: &str, path: &str| {
+        let folders = Folders { host: host.to_owned(), paths: vec![path.to_owned()], ..Folders::default() };
+        house.read("r", [item(&Storage::Cloud, [Held::Folders(folders)])]);
+        lock(&house.coverage.known).memory.clear();
+        ["a/here", "a/there", "a/anywhere"].map(|name| house.verdict(name).0)
+    };
+    assert_eq!(verdicts("odin", "/var"), [State::Covered, State::None, State::Unknown]);
+    assert_eq!(verdicts("pi-2", storage), [State::None, State::Covered, State::Unknown]);
+    assert_eq!(verdicts("pi-2", "/var"), [State::None, State::Unknown, State::Unknown]);
+}
+
+#[test]
+fn new_data_waits_for_the_next_backup_and_no_longer() {
+    let created = |name, time| Dataset { created: at(time), ..dataset(name, 1) };
+    let house = House::new(RESTIC, None, vec![created("tank/new", NIGHT + 1), created("tank/skipped", NIGHT - 1)]);
+    house.read("r", [item(&usb(), [of_folders(&["/tank/new"], &[], None)])]);
+    assert_eq!([house.verdict("tank/new").0, house.verdict("tank/skipped").0], [State::New, State::None]);
+    assert_eq!(house.row("tank/new", NOW + 24 * HOUR).state, State::None);
+}
