@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use gjallarhorn_role_backup::model::{Expectation, Reading, Schedule, Status};
 use gjallarhorn_role_backup::parse::kubernetes::velero::Installation;
-use gjallarhorn_role_backup::parse::kubernetes::{cronjobs, kubeconfig, page, refusal, volumesnapshots};
+use gjallarhorn_role_backup::parse::kubernetes::{claims, cronjobs, kubeconfig, page, refusal, volumesnapshots};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::de::DeserializeOwned;
@@ -18,14 +18,20 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         volumes: objects(bytes),
         locations: objects(bytes),
     };
-    let velero = installation.reading();
+    let listed = objects(bytes);
+    assert!(claims::bound(&listed, &objects(bytes)).len() <= listed.len());
+    let velero = installation.reading_with(&listed);
     assert!(
         velero.items.len() <= installation.schedules.len() + 1,
         "one item for each Schedule, and one for the others"
     );
     judge(&velero);
     judge(&cronjobs::reading(&objects(bytes), &objects(bytes), &TimeZone::UTC));
-    judge(&volumesnapshots::reading(&objects(bytes)));
+    judge(&volumesnapshots::reading_with(&objects(bytes), &listed));
+    if let Ok(text) = std::str::from_utf8(bytes) {
+        let zone = TimeZone::UTC;
+        let _ = (Schedule::parse(text, &zone), Schedule::of_kubernetes(text, &zone), Schedule::of_kopia(text, &zone));
+    }
     let _ = (refusal(bytes), std::str::from_utf8(bytes).map(kubeconfig::parse));
 });
 

@@ -9,6 +9,9 @@ use crate::parse::kubernetes::claims::{PersistentVolumeClaim, bound};
 
 const CLAIMS: Resource = Resource { group: "", version: "v1", name: "persistentvolumeclaims", part_of: "Kubernetes" };
 const VOLUMES: Resource = Resource { name: "persistentvolumes", ..CLAIMS };
+/// For `explain`, if [`if_allowed`] gives `None`.
+pub(crate) const NOT_ALLOWED: &str = "PersistentVolumeClaims may not be listed, so one that you delete counts as missing from its backup. \
+                                      Apply deploy/kubernetes/backup-rbac.yaml again.";
 
 /// Every claim that is bound, of all namespaces. Blocks.
 ///
@@ -23,7 +26,6 @@ pub fn read(kubeconfig: Option<&SecretFile>) -> Result<Vec<Claim>, Failure> {
 ///
 /// # Errors
 /// Every other failure. A reading without the claims would take those that were deleted for ones that exist.
-#[expect(dead_code, reason = "used by the sources of a cluster")]
 pub(crate) async fn if_allowed(
     api: &Api,
     namespace: Option<&str>,

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use serde::Deserialize;
 
 use super::kubernetes::{Resource, Selection, ask};
-use super::{Open, Paths, Source};
+use super::{Open, Paths, Source, claims};
 use crate::model::Reading;
 use crate::parse::kubernetes::velero::Installation;
 
@@ -48,15 +48,19 @@ impl Open for Config {
 impl Source for Config {
     fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
         let namespace = Selection { namespace: Some(&self.namespace), selector: "" };
-        let installation = ask(self.kubeconfig.as_ref(), async |api| {
+        let (installation, claims) = ask(self.kubeconfig.as_ref(), async |api| {
             let mut installation = Installation {
                 schedules: api.list(&SCHEDULES, namespace).await?,
                 backups: api.list(&BACKUPS, namespace).await?,
                 locations: api.list(&LOCATIONS, namespace).await?,
                 volumes: api.list(&POD_VOLUME_BACKUPS, namespace).await?,
             };
-            installation.volumes.extend(api.list(&DATA_UPLOADS, namespace).await?);
-            Ok(installation)
+            match api.list(&DATA_UPLOADS, namespace).await {
+                // Velero has this kind since 1.12.
+                Err(failure) if failure.kind == FailureKind::Absent => {}
+                uploads => installation.volumes.extend(uploads?),
+            }
+            Ok((installation, claims::if_allowed(api, None).await?))
         })?;
         // The API server has an empty list for a namespace that does not exist.
         if installation.schedules.is_empty() && installation.locations.is_empty() {
@@ -66,13 +70,15 @@ impl Source for Config {
                 nothing.because("there is no BackupStorageLocation; `kubectl get schedules -A` shows where it is")
             );
         }
-        Ok(installation.reading())
+        let mut reading = installation.reading_with(claims.as_deref().unwrap_or_default());
+        reading.notes.extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
+        Ok(reading)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::kubernetes::testing::ApiServer;
+    use super::super::kubernetes::testing::{ApiServer, response};
     use super::*;
 
     const LISTS: [(&str, &str); 5] = [
@@ -95,14 +101,37 @@ mod tests {
         let reading = read(&server).unwrap();
         assert_eq!((reading.items.len(), reading.stores.len(), reading.left_out), (10, 2, None));
         let requests = server.requests();
-        assert_eq!(requests.len(), 5);
-        assert!(requests.iter().all(|request| request.contains("/namespaces/velero/")), "{requests:?}");
+        assert_eq!(requests.len(), 6);
+        assert!(requests[..5].iter().all(|request| request.contains("/namespaces/velero/")), "{requests:?}");
+        assert!(requests[5].starts_with("GET /api/v1/persistentvolumeclaims?"), "{requests:?}");
+    }
+
+    #[test]
+    fn claims_that_may_not_be_listed_are_done_without() {
+        let with_claims = |status: u16, body: &'static str| {
+            read(&ApiServer::start(move |target| {
+                match LISTS.iter().find(|(name, _)| target.contains(&format!("{name}?"))) {
+                    Some((_, list)) => response(200, list),
+                    None => response(status, body),
+                }
+            }))
+        };
+        let denied = with_claims(403, "{}").unwrap();
+        assert_eq!((denied.items.len(), denied.left_out, denied.originals), (10, None, None));
+        assert!(denied.notes.iter().any(|note| note == claims::NOT_ALLOWED), "{:?}", denied.notes);
+        assert_eq!(with_claims(200, r#"{"items": []}"#).unwrap().originals, None);
+        let one = r#"{"items": [{"metadata": {"name": "a", "namespace": "home", "creationTimestamp": "2026-11-24T06:57:02Z"}}]}"#;
+        assert!(with_claims(200, one).unwrap().originals.unwrap().contains("home/a"));
+        // Else each claim that was deleted would be missing for one reading.
+        assert_eq!(with_claims(503, "").unwrap_err().kind, FailureKind::Refused);
     }
 
     #[test]
     fn a_cluster_without_velero_is_no_empty_one() {
         let failure = read(&ApiServer::with(&LISTS[..2])).unwrap_err();
         assert_eq!(failure.kind, FailureKind::Absent);
+        let without_uploads = [LISTS[0], LISTS[1], LISTS[2], LISTS[4]];
+        assert_eq!(read(&ApiServer::with(&without_uploads)).unwrap().items.len(), 10);
         let nothing = LISTS.map(|(name, _)| (name, r#"{"items": []}"#));
         let failure = read(&ApiServer::with(&nothing)).unwrap_err();
         assert_eq!(failure.to_string(), "find Velero in the namespace velero: absent");

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use serde::Deserialize;
 
 use super::kubernetes::{Resource, Selection, ask};
-use super::{Open, Paths, Source};
+use super::{Open, Paths, Source, claims};
 use crate::model::Reading;
 use crate::parse::kubernetes::volumesnapshots;
 
@@ -43,8 +43,12 @@ impl Open for Config {
 impl Source for Config {
     fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
         let selection = Selection { namespace: self.namespace.as_deref(), selector: &self.selector };
-        let snapshots = ask(self.kubeconfig.as_ref(), async |api| api.list(&SNAPSHOTS, selection).await)?;
-        Ok(volumesnapshots::reading(&snapshots))
+        let (snapshots, claims) = ask(self.kubeconfig.as_ref(), async |api| {
+            Ok((api.list(&SNAPSHOTS, selection).await?, claims::if_allowed(api, selection.namespace).await?))
+        })?;
+        let mut reading = volumesnapshots::reading_with(&snapshots, claims.as_deref().unwrap_or_default());
+        reading.notes.extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
+        Ok(reading)
     }
 }
 
@@ -54,14 +58,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_volumes_of_a_namespace_are_read_with_one_request() {
+    fn the_volumes_of_a_namespace_are_read_also_without_its_claims() {
         let snapshots = include_str!("../../fixtures/kubernetes/volumesnapshots.json");
         let server = ApiServer::with(&[("/namespaces/media/volumesnapshots", snapshots)]);
         let folder = tempfile::tempdir().unwrap();
         let kubeconfig = Some(server.kubeconfig(folder.path()));
         let mut config = Config { namespace: Some("media".to_owned()), kubeconfig, ..Config::default() };
         assert_eq!(config.read(Timestamp::UNIX_EPOCH).unwrap().items.len(), 3);
-        assert_eq!(server.requests().len(), 1);
+        let requests = server.requests();
+        assert!(
+            requests.len() == 2 && requests[1].contains("/namespaces/media/persistentvolumeclaims?"),
+            "{requests:?}"
+        );
         config.namespace = None;
         let failure = gjallarhorn_service::failure::chain(&config.read(Timestamp::UNIX_EPOCH).unwrap_err());
         assert!(failure.contains("is the CSI snapshot controller installed there?"), "{failure}");

@@ -20,6 +20,15 @@ const SCRATCH: [&str; 5] = ["none", "no", "false", "off", "scratch"];
 const SHORT_LIVED: [&str; 2] = ["Pod", "DataUpload"];
 /// Labels and fields whose value is the name of a node. `openebs.io/nodeid` is that unless somebody has set it.
 const NODE_KEYS: [&str; 4] = ["kubernetes.io/hostname", "metadata.name", "openebs.io/nodename", "openebs.io/nodeid"];
+/// Drivers that store snapshots in an object store, always or if the VolumeSnapshotClass says so.
+const SNAPSHOTS_ELSEWHERE: [&str; 6] = [
+    "driver.longhorn.io",
+    "linstor.csi.linbit.com",
+    "cinder.csi.openstack.org",
+    "ebs.csi.aws.com",
+    "pd.csi.storage.gke.io",
+    "disk.csi.azure.com",
+];
 
 /// A PersistentVolumeClaim.
 #[derive(Debug, Deserialize)]
@@ -144,13 +153,18 @@ pub fn bound(claims: &[PersistentVolumeClaim], volumes: &[PersistentVolume]) -> 
     claims.iter().filter_map(join).collect()
 }
 
-/// The names of these claims, `namespace/name`.
-#[must_use]
-pub fn names(claims: &[PersistentVolumeClaim]) -> BTreeSet<String> {
-    claims.iter().map(|claim| claim.metadata.full_name()).collect()
+/// The names of these claims, `namespace/name`. `None` if there is none: a cluster that is being restored has none yet, and nobody has
+/// deleted them.
+pub(super) fn names(claims: &[PersistentVolumeClaim]) -> Option<BTreeSet<String>> {
+    (!claims.is_empty()).then(|| claims.iter().map(|claim| claim.metadata.full_name()).collect())
 }
 
 impl PersistentVolumeClaim {
+    /// Whether its driver can keep a snapshot on other disks than the volume.
+    pub(super) fn may_have_snapshots_elsewhere(&self) -> bool {
+        self.metadata.annotations.provisioner.as_deref().is_some_and(|driver| SNAPSHOTS_ELSEWHERE.contains(&driver))
+    }
+
     fn with(&self, volume: Option<&PersistentVolume>) -> Claim {
         let Metadata { uid, creation_timestamp, owner_references, annotations, .. } = &self.metadata;
         // What the claim says wins.

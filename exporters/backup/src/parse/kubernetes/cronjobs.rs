@@ -3,7 +3,7 @@
 //! A CronJob names its last success and not its last failure, so the Jobs that it left behind are read too: by default the last three
 //! that succeeded and the last one that failed.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use gjallarhorn_service::FailureKind;
 use jiff::Timestamp;
@@ -11,9 +11,9 @@ use jiff::tz::TimeZone;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::Metadata;
+use super::{Metadata, short};
 use crate::model::schedule::{ScheduleError, time_zone};
-use crate::model::{Backup, Item, Outcome, Reading, Schedule};
+use crate::model::{Backup, Gone, Item, Outcome, Reading, Schedule};
 use crate::parse::backup_program;
 
 /// A CronJob.
@@ -96,6 +96,7 @@ struct Condition {
     r#type: String,
     status: String,
     last_transition_time: Option<Timestamp>,
+    message: Option<String>,
 }
 
 /// One item for each CronJob, `namespace/name`. `zone` is that of the clock that starts the Jobs, for CronJobs that name none.
@@ -107,12 +108,15 @@ pub fn reading(cronjobs: &[CronJob], jobs: &[Job], zone: &TimeZone) -> Reading {
             owned.entry(&owner.uid).or_default().push(job);
         }
     }
-    let mut reading = Reading::default();
+    let mut reading = Reading { gone: Gone::Removed { except: BTreeSet::new() }, ..Reading::default() };
     for cronjob in cronjobs {
         let name = cronjob.metadata.full_name();
         let schedule = cronjob.schedule(zone).map_err(|error| {
             reading.leave_out(FailureKind::Malformed, format!("the times of the CronJob {name}: {error}"));
         });
+        if schedule == Ok(Schedule::Unscheduled) {
+            reading.notes.push(format!("No day matches the times of the CronJob {name}: `{}`.", cronjob.spec.schedule));
+        }
         let jobs = owned.get(cronjob.metadata.uid.as_str()).map_or(&[][..], Vec::as_slice);
         let item = Item { schedule: schedule.ok(), paused: cronjob.spec.suspend, ..cronjob.item(jobs) };
         reading.items.insert(name, item);
@@ -136,11 +140,18 @@ impl CronJob {
         }
         let running_since =
             jobs.iter().filter(|job| job.ended().is_none()).filter_map(|job| job.status.start_time).min();
-        Item { backups, running_since, ..Item::default() }
+        let problem = jobs.iter().max_by_key(|job| job.ended().map(|run| run.finished)).and_then(|job| job.problem());
+        Item { backups, running_since, problem, is_runs: true, ..Item::default() }
     }
 }
 
 impl Job {
+    /// Why it failed.
+    fn problem(&self) -> Option<String> {
+        let failed = self.status.conditions.iter().find(|one| one.r#type == "Failed" && one.status == "True")?;
+        Some(format!("Job {}: {}", self.metadata.name, short(failed.message.as_ref()?)))
+    }
+
     /// `None` while it is waiting, running, or trying again.
     fn ended(&self) -> Option<Backup> {
         let JobStatus { start_time, completion_time, conditions } = &self.status;

@@ -12,7 +12,7 @@ pub mod kubeconfig;
 pub mod velero;
 pub mod volumesnapshots;
 
-/// Longer messages of the API server are cut.
+/// Longer messages are cut.
 const MESSAGE_CHARACTERS: usize = 300;
 
 /// One page of a list (Kubernetes API concepts, "Retrieving large results sets in chunks").
@@ -133,7 +133,12 @@ pub fn refusal(bytes: &[u8]) -> Option<String> {
         message: String,
     }
     let Status { message } = serde_json::from_slice(bytes).ok()?;
-    Some(message.chars().take(MESSAGE_CHARACTERS).collect())
+    Some(short(&message))
+}
+
+/// The beginning of a message, in one line.
+fn short(message: &str) -> String {
+    message.chars().take(MESSAGE_CHARACTERS).map(|letter| if letter.is_control() { ' ' } else { letter }).collect()
 }
 
 /// Go writes a list that was never filled as `null`.

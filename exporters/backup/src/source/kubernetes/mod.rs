@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use gjallarhorn_client::{Client, Error, ErrorKind, Method, Request, Response};
+use gjallarhorn_client::{Client, ErrorKind, Method, Request, Response};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::{Failure, FailureKind, runtime};
 use serde::de::DeserializeOwned;
@@ -124,7 +124,7 @@ impl Api {
             None => Ok(request),
         });
         let request = request.map_err(|error| resource.failed(FailureKind::Malformed, error))?;
-        Box::pin(self.client.send(request)).await.map_err(|error| resource.failed(kind(&error), error))
+        Box::pin(self.client.send(request)).await.map_err(|error| resource.failed(kind(error.kind), error))
     }
 }
 
@@ -183,8 +183,8 @@ fn escaped(text: &str) -> String {
     text.bytes().map(escape).collect()
 }
 
-fn kind(error: &Error) -> FailureKind {
-    match error.kind {
+fn kind(error: ErrorKind) -> FailureKind {
+    match error {
         ErrorKind::Timeout => FailureKind::Timeout,
         // `absent` would say that there is no such cluster, for which no alert is sent.
         ErrorKind::Dns | ErrorKind::Connect | ErrorKind::Tls => FailureKind::Refused,

@@ -90,6 +90,11 @@ fn a_refusal_says_what_to_do() {
 }
 
 #[test]
+fn a_name_that_cannot_be_looked_up_is_a_fault_like_a_closed_port() {
+    assert_eq!([ErrorKind::Dns, ErrorKind::Connect].map(kind), [FailureKind::Refused; 2]);
+}
+
+#[test]
 fn half_an_answer_is_no_list() {
     let whole = response(200, r#"{"items": [], "metadata": {}}"#);
     assert_eq!(failure(whole[..whole.len() - 5].to_owned()).0, FailureKind::Lost);

@@ -57,3 +57,12 @@ fn the_times_are_those_of_the_zone_that_the_cronjob_names() {
     assert_eq!(kind, FailureKind::Malformed);
     assert!(reason.starts_with("the times of the CronJob home/unknown-zone: the time zone `Mars/Olympus`"), "{reason}");
 }
+
+#[test]
+fn jobs_are_runs_and_a_cronjob_is_deleted_on_purpose() {
+    let reading = read();
+    assert!(reading.items.values().all(|item| item.is_runs));
+    assert_eq!(reading.gone, Gone::Removed { except: BTreeSet::new() });
+    let problems: Vec<_> = reading.items.values().filter_map(|item| item.problem.as_deref()).collect();
+    assert!(matches!(problems[..], [problem] if problem.ends_with("backoff limit")), "{problems:?}");
+}

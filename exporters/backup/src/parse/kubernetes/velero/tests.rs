@@ -3,10 +3,14 @@
 use std::path::Path;
 
 use gjallarhorn_service::bounded;
+use jiff::Timestamp;
 use serde::de::DeserializeOwned;
 
 use super::super::page;
 use super::*;
+use crate::model::Outcome;
+
+mod volumes;
 
 fn objects<T: DeserializeOwned>(kind: &str) -> Vec<T> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("fixtures/kubernetes/velero-{kind}.json"));
@@ -37,8 +41,8 @@ fn each_phase_has_its_outcome() {
         ("six-hourly", &[("2026-12-17T12:01:00Z", Outcome::Warning)]),
         ("media", &[("2026-12-17T03:40:00Z", Outcome::Ok), ("2026-12-18T03:00:09Z", Outcome::Failed)]),
         ("databases", &[("2026-12-18T04:05:00Z", Outcome::Partial)]),
-        // Completed, with less than half of its volume.
-        ("photos", &[("2026-12-18T05:30:00Z", Outcome::Partial)]),
+        // The counter of its volume has stopped at less than half.
+        ("photos", &[("2026-12-18T05:30:00Z", Outcome::Ok)]),
         // It never started, although `lastBackup` of its Schedule advances.
         ("everymin", &[("2026-12-18T11:57:02Z", Outcome::Failed)]),
         ("big", &[]),
@@ -63,6 +67,7 @@ fn a_schedule_says_when_the_next_one_comes() {
     assert_eq!(next("six-hourly"), Some(at("2026-12-18T18:00:00Z")));
     assert_eq!(next("photos"), Some(at("2026-12-19T05:00:00Z")));
     assert_eq!(items[BY_HAND].schedule, Some(model::Schedule::Unscheduled));
+    assert_eq!(items.iter().filter(|(_, item)| item.is_extra).map(|(name, _)| name).collect::<Vec<_>>(), [BY_HAND]);
     let paused: Vec<_> = items.iter().filter(|(_, item)| item.paused).map(|(name, _)| name.as_str()).collect();
     assert_eq!(paused, ["gone"]);
     let running: Vec<_> = items.iter().filter_map(|(name, item)| Some((name.as_str(), item.running_since?))).collect();
@@ -77,7 +82,7 @@ fn the_volumes_of_a_backup_are_added_up() {
         (last.size, last.added, last.files, last.errors)
     };
     assert_eq!(numbers("nightly"), (Some(8_000_000), Some(1500), Some(1204), Some(0)));
-    assert_eq!(numbers("photos"), (Some(4_000_000), None, Some(20), Some(1)));
+    assert_eq!(numbers("photos"), (Some(9_000_000), None, Some(20), Some(0)));
     assert_eq!(numbers("databases"), (None, None, Some(42), Some(3)));
     // Without a volume nothing is known of its size. A backup of nothing is empty.
     assert_eq!(numbers("six-hourly").0, None);
@@ -87,7 +92,7 @@ fn the_volumes_of_a_backup_are_added_up() {
     let empty = Installation { backups, ..Installation::default() }.reading();
     assert!(empty.items[BY_HAND].backups[0].is_empty());
     // Nothing else is there that could be late.
-    assert_eq!(empty.items[BY_HAND].schedule, None);
+    assert_eq!((&empty.items[BY_HAND].schedule, empty.items[BY_HAND].is_extra), (&None, false));
 }
 
 #[test]
@@ -118,4 +123,25 @@ fn what_is_not_known_is_reported_and_never_fine() {
         (schedule.left_out.map(|left_out| left_out.0), &schedule.items["nightly"].schedule),
         (Some(FailureKind::Malformed), &None)
     );
+}
+
+#[test]
+fn reasons_and_warnings_are_passed_on() {
+    let mut installation = installation();
+    installation.schedules[7].status.validation_errors = Some(vec!["invalid schedule".to_owned()]);
+    let reading = installation.reading();
+    let problem = |name: &str| reading.items[name].problem.as_deref();
+    assert_eq!((problem("nightly"), problem("media")), (None, Some("error putting object")));
+    assert_eq!(problem("databases"), Some("the volume home/postgres was not copied: timeout on preparing data upload"));
+    assert!(problem("everymin").unwrap().ends_with("default is in Unavailable status."));
+    assert_eq!(
+        reading.notes,
+        [
+            "Velero refuses the Schedule never and starts no backup: invalid schedule",
+            "The Backup gone-20261117020005 has the data of no volume.",
+            "The Backup six-hourly-20261217120000 has 2 warnings: `velero backup describe six-hourly-20261217120000` shows them. \
+             It has the data of no volume. Velero skips hostPath volumes.",
+        ]
+    );
+    assert_eq!(reading.gone, Gone::Removed { except: BTreeSet::new() });
 }
