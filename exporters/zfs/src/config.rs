@@ -14,6 +14,8 @@ pub struct Config {
     pub expected: Vec<String>,
     /// Pools that were removed for good and are no longer expected.
     pub forget: Vec<String>,
+    /// Pools that come and go, such as that of a USB disk. They are never missing, and their scrubs are watched.
+    pub removable: Vec<String>,
     /// How often the status of a pool is read while it is healthy and no scan is running.
     pub interval: Span<1, 3600>,
     /// How long it may take to read the status of all pools.
@@ -27,6 +29,7 @@ impl Default for Config {
         Config {
             expected: Vec::new(),
             forget: Vec::new(),
+            removable: Vec::new(),
             interval: Span::seconds(120),
             deadline: Span::seconds(10),
             stale_after: Span::seconds(360),

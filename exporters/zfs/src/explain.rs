@@ -27,6 +27,7 @@ pub(crate) fn text(zfs: &Zfs, now: Timestamp) -> String {
     for missing in zfs.expected(&history).iter().filter(|name| !pools.contains(name)) {
         let _ = writeln!(out, "\nPool {missing} is expected but missing.");
         let _ = writeln!(out, "    If it was removed on purpose, list it under `zfs: forget:` in the configuration.");
+        let _ = writeln!(out, "    If it comes and goes, list it under `zfs: removable:`.");
     }
     for (removed, at) in history.removed().filter(|(name, _)| !pools.iter().any(|pool| pool == name)) {
         let age = ago(now.unix.saturating_sub(Duration::from_secs(at)));

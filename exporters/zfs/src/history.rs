@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 #[cfg(test)]
 mod tests;
+mod visits;
 
 /// Version of the state file.
 pub const VERSION: u32 = 1;
@@ -53,6 +54,12 @@ pub struct PoolHistory {
     pub removed: Option<u64>,
     /// Whether it is listed in `forget` in the configuration, and was not seen since it was taken off that list.
     pub forgotten: bool,
+    /// Whether it is listed in `removable` in the configuration.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub removable: bool,
+    /// When it was last imported again after an export.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub returned: Option<u64>,
 }
 
 /// The pools that are present at a moment.
@@ -88,13 +95,14 @@ impl History {
 
     /// The pools that were seen and should still be present.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        let expected = self.pools.iter().filter(|(_, past)| !past.forgotten && past.removed.is_none());
+        let expected =
+            self.pools.iter().filter(|(_, past)| !past.forgotten && !past.removable && past.removed.is_none());
         expected.map(|(name, _)| name.as_str())
     }
 
-    /// The pools that were exported or destroyed, with the time.
+    /// The pools that were exported or destroyed, with the time. Those that come and go are not among them.
     pub fn removed(&self) -> impl Iterator<Item = (&str, u64)> {
-        let known = self.pools.iter().filter(|(_, past)| !past.forgotten);
+        let known = self.pools.iter().filter(|(_, past)| !past.forgotten && !past.comes_and_goes());
         known.filter_map(|(name, past)| Some((name.as_str(), past.removed?)))
     }
 
@@ -103,6 +111,7 @@ impl History {
         let new = || PoolHistory { first_seen: present.now, ..PoolHistory::default() };
         let past = self.pools.entry(pool.to_owned()).or_insert_with(new);
         past.boot = present.boot.map(str::to_owned);
+        past.returned = past.removed.map(|_| present.now).or(past.returned);
         (past.absent_since, past.removed, past.forgotten) = (None, None, false);
     }
 

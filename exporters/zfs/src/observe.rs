@@ -51,6 +51,14 @@ pub struct LiveInput<'a> {
 /// The samples that are made at each scrape, from kernel files and from the history of the pools.
 #[must_use]
 pub fn live(input: &LiveInput<'_>) -> Snapshot {
+    live_with_away(input, std::iter::empty())
+}
+
+/// The same with the scrubs of the pools that come and go, also while they are `away`: one is imported too briefly for an alert.
+pub(crate) fn live_with_away<'a>(
+    input: &LiveInput<'_>,
+    away: impl Iterator<Item = (&'a str, &'a PoolHistory)>,
+) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     out.push(&f::UP, [], input.version.is_some() && input.pools.is_some());
     if let Some(version) = input.version {
@@ -66,6 +74,9 @@ pub fn live(input: &LiveInput<'_>) -> Snapshot {
         presence(input, pools, &mut out);
         for files in pools {
             pool(files, input.history.pool(&files.name), &mut out);
+        }
+        for (name, past) in away.filter(|(name, _)| pools.iter().all(|files| files.name != *name)) {
+            remembered(name, past, &mut out);
         }
     }
     out.finish()
@@ -90,7 +101,7 @@ fn pool(files: &PoolFiles, past: Option<&PoolHistory>, out: &mut SnapshotBuilder
     }
     let syncing = files.syncing.as_ref().ok().copied().flatten();
     out.push_some(&f::POOL_TXG_SYNCING_SECONDS, [name], syncing.map(|time| time.as_secs_f64()));
-    if let Some(past) = past.filter(|past| !past.forgotten) {
+    if let Some(past) = past {
         remembered(name, past, out);
     }
 }

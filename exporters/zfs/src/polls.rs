@@ -157,6 +157,7 @@ impl Poller {
         self.zfs.update_history(|history| {
             round.present.iter().for_each(|name| history.saw(name, self.present(round)));
             config.forget.iter().for_each(|pool| history.forget(pool));
+            history.set_removable(&config.removable);
             history.miss(self.present(round))
         })
     }

@@ -171,13 +171,14 @@ impl Zfs {
         if !expected.is_empty() || version.is_some() {
             self.results.expected();
         }
-        observe::live(&LiveInput {
+        let input = LiveInput {
             version: version.as_deref(),
             pools: pools.as_deref(),
             expected: &expected,
             history: &history,
             boot: self.boot.as_deref(),
-        })
+        };
+        observe::live_with_away(&input, history.away(now.unix.as_secs()))
     }
 
     /// Compares the current state of the pools with the last reports. If the state of a pool has changed, or another pool has
@@ -239,10 +240,12 @@ impl Zfs {
         self.results.withdraw_others(POOL_STATS, present);
     }
 
-    /// The pools that should be present: those in the configuration, and those that were seen before and are not in `forget`.
+    /// The pools that should be present: those in the configuration, and those that were seen before and are not in `forget` or
+    /// `removable`.
     pub(crate) fn expected(&self, history: &History) -> BTreeSet<String> {
         let named = self.config.expected.iter().map(String::as_str);
-        named.chain(history.names()).filter(|pool| !self.config.forgets(pool)).map(str::to_owned).collect()
+        let seen = history.names().filter(|pool| !self.config.removable.iter().any(|name| name == pool));
+        named.chain(seen).filter(|pool| !self.config.forgets(pool)).map(str::to_owned).collect()
     }
 
     /// A copy of the history of all pools.

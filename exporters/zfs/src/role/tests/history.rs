@@ -41,6 +41,7 @@ fn a_pool_in_forget_is_not_expected_although_it_is_present() {
     let page = stage.page(at(10));
     assert_eq!(value(&page, "zfs_pool_expected{pool=\"tank\"}"), None);
     assert_eq!(value(&page, "zfs_pool_healthy{pool=\"tank\"}"), Some("1"));
+    assert!(value(&page, SCRUBBED).is_some());
     let stage = Stage::restarted(&fixture("2.3.9/healthy"), &Config::default(), stage.state);
     assert_eq!(value(&stage.page(at(20)), "zfs_pool_expected{pool=\"tank\"}"), None, "until it is seen again");
 }
@@ -110,4 +111,54 @@ fn a_pool_that_is_absent_since_the_boot_is_missing() {
         let page = stage.page(at(seconds));
         assert_eq!([IMPORTED, EXPECTED, REMOVED].map(|one| value(&page, one)), [Some("0"), Some("1"), None]);
     }
+}
+
+const FIRST_SEEN: &str = "zfs_pool_first_seen_timestamp_seconds{pool=\"tank\"}";
+const DAY: u64 = 86_400;
+
+/// Imports the pool for a minute. Whether its export is told, and whether its scrubs are watched afterwards.
+fn visit(stage: &Stage, root: &Path, seconds: u64) -> [bool; 2] {
+    let folder = root.join("proc/spl/kstat/zfs/tank");
+    fs::create_dir_all(&folder).unwrap();
+    fs::write(folder.join("state"), "ONLINE\n").unwrap();
+    let _ = stage.round(at(seconds));
+    fs::remove_dir_all(folder).unwrap();
+    [60, 130].iter().for_each(|later| stage.round(at(seconds + later)).unwrap());
+    let page = stage.page(at(seconds + 130));
+    assert_eq!(value(&page, IMPORTED), None);
+    [REMOVED, FIRST_SEEN].map(|one| value(&page, one).is_some())
+}
+
+#[test]
+fn only_the_first_export_of_a_pool_that_comes_and_goes_is_told() {
+    let root = booted("first");
+    let stage = Stage::new(root.path(), &Config::default());
+    assert_eq!([0, DAY].map(|time| visit(&stage, root.path(), time)), [[true, false], [false, true]]);
+    let stage = Stage::restarted(root.path(), &Config::default(), stage.state);
+    assert_eq!(visit(&stage, root.path(), 2 * DAY), [false, true]);
+    assert_eq!(value(&stage.page(at(11 * DAY)), FIRST_SEEN), None, "it may have been destroyed");
+}
+
+#[test]
+fn a_removable_pool_is_never_missing_and_its_scrubs_are_watched() {
+    let (root, config) = (booted("first"), Config { removable: vec!["tank".into()], ..Config::default() });
+    let stage = Stage::new(root.path(), &config);
+    assert_eq!(visit(&stage, root.path(), 0), [false, true]);
+    assert_eq!([89, 91].map(|days| value(&stage.page(at(days * DAY)), FIRST_SEEN).is_some()), [true, false]);
+
+    // It is unplugged while the machine is off.
+    let stage = Stage::recorded("2.3.9/healthy");
+    stage.round(at(0)).unwrap();
+    let stage = Stage::restarted(root.path(), &config, stage.state);
+    stage.round(at(10)).unwrap();
+    let page = stage.page(at(10));
+    assert_eq!([IMPORTED, SCRUBBED].map(|one| value(&page, one).is_some()), [false, true]);
+}
+
+#[test]
+fn the_name_of_an_import_on_trial_is_no_pool() {
+    let root = machine(&[("proc/spl/kstat/zfs/$import-ff3a3410059c4200-usb/state", "ONLINE\n")]);
+    let stage = Stage::new(root.path(), &Config::default());
+    stage.round(at(0)).unwrap();
+    assert!(!stage.page(at(0)).contains("$import"));
 }
