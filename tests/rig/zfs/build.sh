@@ -126,6 +126,7 @@ guest_root() { # ROOT
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/doc/*' \
     --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/info/*' \
     --include=zfsutils-linux,apt,passwd,udev,kmod,systemd,systemd-sysv,dbus,iproute2,procps,dmsetup,strace,busybox-static,util-linux,mount,psmisc \
+    --include=sanoid \
     --customize-hook='cd "$1"; for p in zfs-zed zfs-test; do
         APT_CONFIG="$MMDEBSTRAP_APT_CONFIG" apt-get -qq -o APT::Sandbox::User=root download $p; done
       dpkg-deb --fsys-tarfile zfs-zed_*.deb | tar -x --no-same-owner --keep-directory-symlink
@@ -135,6 +136,7 @@ guest_root() { # ROOT
   echo odin >"$1/etc/hostname"
   printf '127.0.0.1 localhost odin\n' >"$1/etc/hosts"
   rm -f "$1/etc/resolv.conf"
+  rm -f "$1"/etc/systemd/system/*.wants/sanoid* "$1/etc/cron.d/sanoid" # only tests start it
   printf '\x0c\xb1\xba\x00' >"$1/etc/hostid" # the same on every boot
   mkdir -p "$1"/{mnt/share,rig,ctl}
   rm -rf "$1"/var/cache/* "$1"/var/lib/apt/lists/* "$1"/usr/share/{doc,man,locale,info}/*
