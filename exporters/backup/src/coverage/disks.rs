@@ -20,8 +20,8 @@ pub(super) enum Store {
     WithOriginal,
     /// On these, of which nothing may be known.
     On(Disks),
-    /// Behind a Service in this namespace of the cluster.
-    InCluster(String),
+    /// Behind a Service in this namespace of the cluster, if it has claims. Otherwise on these disks.
+    InCluster(String, Disks),
     /// In the pool that the configuration names.
     Pool(String),
     /// On other disks: the configuration says that the target holds a copy.
@@ -67,12 +67,17 @@ impl Disks {
 }
 
 impl Store {
-    /// That of a server. `is_own`: its address is one of this machine, `host`.
-    pub(super) fn of_server(server: &str, host: &str, is_own: bool) -> Store {
+    /// That of a server. `is_own`: its address is one of this machine, `host`. `client` is the namespace of the pod that asks it.
+    pub(super) fn of_server(server: &str, host: &str, is_own: bool, client: Option<&str>) -> Store {
+        let named = Disks { host: Some(short(server)), name: None };
         match server.split('.').collect::<Vec<_>>()[..] {
             _ if is_own || is_loopback(server) => Store::On(Disks { host: Some(short(host)), name: None }),
-            [_, namespace, "svc", ..] => Store::InCluster(namespace.to_owned()),
-            _ => Store::On(Disks { host: Some(short(server)), name: None }),
+            [_, namespace, "svc", ..] => Store::InCluster(namespace.to_owned(), Disks::default()),
+            [_, namespace] if client != Some(namespace) => Store::InCluster(namespace.to_owned(), named),
+            [_] | [_, _] => client.map_or(Store::On(named), |own| Store::InCluster(own.to_owned(), Disks::default())),
+            // The addresses of Services in MicroK8s, k3s and kubeadm.
+            ["10", "152", "183", _] | ["10", "43" | "96", _, _] => Store::On(Disks::default()),
+            _ => Store::On(named),
         }
     }
 
@@ -88,9 +93,10 @@ impl Store {
             Store::Pool(_) | Store::Declared => Location::OtherPool,
             Store::Offsite => Location::Offsite,
             Store::On(disks) => original.compare(disks),
-            Store::InCluster(namespace) => {
+            Store::InCluster(namespace, otherwise) => {
                 let all = claims(namespace).map(|disks| original.compare(disks));
-                all.reduce(|one, other| if one == other { one } else { Location::Unknown }).unwrap_or(Location::Unknown)
+                all.reduce(|one, other| if one == other { one } else { Location::Unknown })
+                    .unwrap_or_else(|| original.compare(otherwise))
             }
         }
     }

@@ -83,7 +83,7 @@ impl Holder {
             let found = known.iter().find(|(one, _)| *one == storage).map(|(_, store)| store.clone());
             found.unwrap_or_else(|| {
                 let told = self.store.clone().filter(|_| storage != Storage::WithOriginal);
-                let store = told.unwrap_or_else(|| machine.store(&storage));
+                let store = told.unwrap_or_else(|| machine.store(&storage, self.location.strip_prefix("namespace ")));
                 known.push((storage, store.clone()));
                 store
             })

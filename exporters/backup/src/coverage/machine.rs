@@ -73,15 +73,15 @@ impl Machine {
         (path, mount)
     }
 
-    /// Where backups are that were read a moment ago: a USB disk is mounted only then.
-    pub(super) fn store(&self, storage: &Storage) -> Store {
+    /// Where backups are that were read a moment ago: a USB disk is mounted only then. `client` is the namespace of the pod that writes them.
+    pub(super) fn store(&self, storage: &Storage, client: Option<&str>) -> Store {
         match storage {
             Storage::WithOriginal => Store::WithOriginal,
             Storage::Pool(pool) => Store::On(Disks::of_dataset(Some(&self.host), pool)),
             Storage::Folder(path) => Store::On(
                 self.folder(path).1.map(|mount| Disks::of_mount(&self.host, Some(&mount))).unwrap_or_default(),
             ),
-            Storage::Server(server) => Store::of_server(server, &self.host, is_own(server)),
+            Storage::Server(server) => Store::of_server(server, &self.host, is_own(server), client),
             Storage::Cloud => Store::Offsite,
             Storage::Unknown => Store::On(Disks::default()),
         }

@@ -131,7 +131,10 @@ impl TargetState {
         }
         for (name, record) in self.records.iter_mut().filter(|(name, _)| !self.items.contains_key(*name)) {
             match &reading.gone {
-                Gone::Removed { except } if !except.contains(name) => record.removed(now),
+                // Nothing is lost of one that never had a backup.
+                Gone::Removed { except } if !except.contains(name) || record.last_success.is_none() => {
+                    record.removed(now)
+                }
                 _ if record.ended.is_some() => record.removed(now),
                 _ => record.disappeared(now),
             }
