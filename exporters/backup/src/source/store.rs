@@ -12,6 +12,7 @@ mod address;
 #[cfg(test)]
 pub(crate) mod fake;
 pub(crate) mod http;
+pub(crate) mod place;
 pub mod rest;
 pub mod s3;
 

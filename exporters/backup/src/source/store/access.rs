@@ -9,8 +9,8 @@ use gjallarhorn_service::{Failure, FailureKind};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Access {
     /// A file with the variables that restic reads from its environment, one `NAME=VALUE` in a line: `AWS_ACCESS_KEY_ID`,
-    /// `AWS_SECRET_ACCESS_KEY`, `AWS_SESSION_TOKEN`; `RESTIC_REST_USERNAME`, `RESTIC_REST_PASSWORD`. The names may be in
-    /// lower case, as in the file of AWS' own tools.
+    /// `AWS_SECRET_ACCESS_KEY`, `AWS_SESSION_TOKEN`, `AWS_DEFAULT_REGION`; `RESTIC_REST_USERNAME`, `RESTIC_REST_PASSWORD`.
+    /// The names may be in lower case, as in the file of AWS' own tools.
     pub credentials_file: Option<SecretFile>,
     /// CA certificates (PEM) that are trusted besides the public ones.
     pub ca_file: Option<PathBuf>,

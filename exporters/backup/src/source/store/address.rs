@@ -7,6 +7,12 @@ use std::str::FromStr;
 use gjallarhorn_client::{Method, Request};
 use serde::Deserialize;
 
+use super::place::storage_at;
+use crate::model::Storage;
+
+/// Where Amazon S3 takes requests without a region in the host name.
+const AMAZON: &str = "https://s3.amazonaws.com";
+
 /// The address of a repository. It never contains a password.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
@@ -44,8 +50,10 @@ pub struct S3Address {
 pub enum AddressError {
     /// Neither a folder nor a server that is known.
     #[error(
-        "expected a folder (`/srv/restic`), `rest:http://HOST:8000/PATH/` or `s3:https://HOST/BUCKET/PREFIX`; \
-         other backends can be served as `rest:` with `rclone serve restic`"
+        "expected a folder (`/srv/restic`), `rest:http://HOST:8000/PATH/` or `s3:https://HOST/BUCKET/PREFIX`. \
+         For `sftp:`, `rclone:` and others, record the runs of the job with `runs: {{}}` (`gjallarhorn-exporter discover \
+         backup` shows how), or serve the repository as `rest:` with `rclone serve restic`. \
+         For `b2:`, write `s3:https://s3.REGION.backblazeb2.com/BUCKET/PREFIX`"
     )]
     Unknown,
     /// The message does not repeat the address, because it may contain a password.
@@ -99,7 +107,35 @@ impl FromStr for S3Address {
     }
 }
 
+impl Address {
+    /// Where the backups at this address are.
+    #[must_use]
+    pub fn storage(&self) -> Storage {
+        match self {
+            Address::Folder(path) => Storage::Folder(path.display().to_string()),
+            Address::Rest(rest) => storage_at(&rest.url),
+            Address::S3(s3) => s3.storage(),
+        }
+    }
+}
+
 impl S3Address {
+    /// Where the backups in this bucket are.
+    #[must_use]
+    pub fn storage(&self) -> Storage {
+        storage_at(&self.server)
+    }
+
+    /// The server to ask, and the region to sign for. `configured` is the key `region`, `default` is `AWS_DEFAULT_REGION`.
+    pub(crate) fn endpoint(&self, configured: Option<&str>, default: Option<&str>) -> (String, String) {
+        let in_host = self.region_of_amazon().filter(|_| self.server != AMAZON);
+        let region = configured.or(in_host).or(default).unwrap_or("us-east-1");
+        // Like restic: that host serves only its own region.
+        let is_elsewhere = self.server == AMAZON && region != "us-east-1";
+        let server = if is_elsewhere { format!("https://s3.{region}.amazonaws.com") } else { self.server.clone() };
+        (server, region.to_owned())
+    }
+
     /// The region in an Amazon host name such as `s3.eu-central-1.amazonaws.com`. Without one it is us-east-1.
     pub(crate) fn region_of_amazon(&self) -> Option<&str> {
         let host = self.server.strip_prefix("https://s3.")?;
@@ -190,6 +226,21 @@ mod tests {
         }
         let Ok(Address::Rest(rest)) = "rest:http://odin@nas.lan:8000/".parse() else { panic!("a REST server") };
         assert_eq!(rest.user.as_deref(), Some("odin"));
+    }
+
+    #[test]
+    fn the_region_of_the_credentials_counts_unless_another_is_named() {
+        for (server, configured, default, asked, region) in [
+            ("minio.lan", None, None, "minio.lan", "us-east-1"),
+            ("minio.lan", None, Some("garage"), "minio.lan", "garage"),
+            ("minio.lan", Some("home"), Some("garage"), "minio.lan", "home"),
+            ("s3.amazonaws.com", None, None, "s3.amazonaws.com", "us-east-1"),
+            ("s3.amazonaws.com", None, Some("eu-west-1"), "s3.eu-west-1.amazonaws.com", "eu-west-1"),
+            ("s3.eu-west-2.amazonaws.com", None, Some("eu-west-1"), "s3.eu-west-2.amazonaws.com", "eu-west-2"),
+        ] {
+            let address: S3Address = format!("s3:{server}/backups").parse().unwrap();
+            assert_eq!(address.endpoint(configured, default), (format!("https://{asked}"), region.to_owned()));
+        }
     }
 
     #[test]

@@ -5,9 +5,10 @@
 use std::time::UNIX_EPOCH;
 
 use gjallarhorn_client::Response;
+use gjallarhorn_service::secret::Secret;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
-use super::access::Access;
+use super::access::{Access, Credentials};
 use super::address::S3Address;
 use super::http::{Http, encode};
 use super::{Entry, Store, within};
@@ -95,12 +96,15 @@ impl S3 {
 
     /// Sends a GET request for an object, or for the bucket if `key` is empty. `query` must be sorted by name.
     fn request(&mut self, doing: &'static str, what: &str, key: &str, query: &str) -> Result<Response, Failure> {
-        let server = &self.address.server;
+        let credentials = self.access.credentials()?;
+        let default = credentials.as_ref().and_then(|credentials| credentials.find("AWS_DEFAULT_REGION"));
+        let default = default.as_ref().map(Secret::reveal).filter(|region| parse::is_identifier(region));
+        let (server, region) = self.address.endpoint(self.access.region.as_deref(), default);
         let path = format!("/{}/{}", encode(&self.address.bucket, b""), encode(key, b"/"));
         let host = server.split_once("://").map_or("", |(_, host)| host);
         let now = jiff::Timestamp::try_from(UNIX_EPOCH + Timestamp::now().unix).unwrap_or_default();
-        let get = GetRequest { host, path: &path, query, region: self.region() };
-        let headers = self.keys()?.map(|keys| sign(get, &keys, now)).unwrap_or_default();
+        let get = GetRequest { host, path: &path, query, region: &region };
+        let headers = credentials.as_ref().map(keys).transpose()?.map(|keys| sign(get, &keys, now)).unwrap_or_default();
         let headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (*name, value.as_str())).collect();
         let failed = |kind| Failure::new(kind, doing, what);
         let response = self.http.get(&format!("{server}{path}?{query}"), &headers, failed)?;
@@ -109,21 +113,6 @@ impl S3 {
         }
         let (kind, advice) = advice(&response, &self.address);
         Err(failed(kind).because(advice))
-    }
-
-    fn keys(&self) -> Result<Option<Keys>, Failure> {
-        let Some(credentials) = self.access.credentials()? else { return Ok(None) };
-        Ok(Some(Keys {
-            id: credentials.get("AWS_ACCESS_KEY_ID")?,
-            secret: credentials.get("AWS_SECRET_ACCESS_KEY")?,
-            token: credentials.find("AWS_SESSION_TOKEN"),
-        }))
-    }
-
-    /// The configured region, else the one in an Amazon host name, else the default of most servers.
-    fn region(&self) -> &str {
-        let region = self.access.region.as_deref().or_else(|| self.address.region_of_amazon());
-        region.unwrap_or("us-east-1")
     }
 
     /// The address of an object or a prefix, for error messages.
@@ -154,6 +143,14 @@ impl Store for S3 {
         let response = self.request("read", &what, &key, "")?;
         within(response, limit, &what)
     }
+}
+
+fn keys(credentials: &Credentials) -> Result<Keys, Failure> {
+    Ok(Keys {
+        id: credentials.get("AWS_ACCESS_KEY_ID")?,
+        secret: credentials.get("AWS_SECRET_ACCESS_KEY")?,
+        token: credentials.find("AWS_SESSION_TOKEN"),
+    })
 }
 
 /// The objects in a folder, with their names there.

@@ -53,6 +53,16 @@ fn snapshots_and_locks_are_in_one_list_that_ends_behind_them() {
 }
 
 #[test]
+fn requests_are_signed_for_the_region_in_the_credentials() {
+    let (server, folder) = (Fake::start(|_| page(&[], None)), tempfile::tempdir().unwrap());
+    let file = folder.path().join("credentials");
+    fs::write(&file, "AWS_ACCESS_KEY_ID=odin\nAWS_SECRET_ACCESS_KEY=word\nAWS_DEFAULT_REGION=garage\n").unwrap();
+    let access = Access { credentials_file: Some(SecretFile::new(file.display().to_string())), ..Access::default() };
+    S3::new(format!("s3:{}/backups", server.url).parse().unwrap(), access).list("locks", 1).unwrap();
+    assert!(server.heads()[0].contains("/garage/s3/aws4_request"), "{:?}", server.heads());
+}
+
+#[test]
 fn an_endless_list_is_an_error() {
     for (keys, limit, requests) in [(&["odin/x"][..], 10, 11), (&[], 10, MOST_PAGES)] {
         let server = Fake::start(move |_| page(keys, Some("more")));
