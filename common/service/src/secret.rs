@@ -90,16 +90,8 @@ impl SecretFile {
     /// # Errors
     /// `absent`: no such file or variable; `malformed`: empty, or not UTF-8; otherwise as [`bounded::read_text`].
     pub fn read(&self, environment: Environment<'_>) -> Result<Secret, Failure> {
-        let text = if let Some(name) = self.0.strip_prefix("env:") {
-            environment(name).ok_or_else(|| self.failed(FailureKind::Absent, "the variable is not set"))?
-        } else {
-            bounded::read_text(Path::new(&self.path(environment)?), LIMIT_BYTES)?
-        };
-        // Some editors write a byte order mark at the start.
-        match text.trim_start_matches('\u{feff}').trim() {
-            "" => Err(self.failed(FailureKind::Malformed, "it is empty")),
-            secret => Ok(Secret::new(secret)),
-        }
+        let secret = self.text(environment)?;
+        if secret.0.is_empty() { Err(self.failed(FailureKind::Malformed, "it is empty")) } else { Ok(secret) }
     }
 
     /// The same for a secret that nobody else on this machine may know.
@@ -118,6 +110,22 @@ impl SecretFile {
             }
         }
         self.read(environment)
+    }
+
+    /// Whether it can be read and holds nothing, like `/dev/null`. Blocks.
+    #[must_use]
+    pub fn is_empty(&self, environment: Environment<'_>) -> bool {
+        self.text(environment).is_ok_and(|text| text.reveal().is_empty())
+    }
+
+    fn text(&self, environment: Environment<'_>) -> Result<Secret, Failure> {
+        let text = if let Some(name) = self.0.strip_prefix("env:") {
+            environment(name).ok_or_else(|| self.failed(FailureKind::Absent, "the variable is not set"))?
+        } else {
+            bounded::read_text(Path::new(&self.path(environment)?), LIMIT_BYTES)?
+        };
+        // Some editors write a byte order mark at the start.
+        Ok(Secret::new(text.trim_start_matches('\u{feff}').trim()))
     }
 
     fn path(&self, environment: Environment<'_>) -> Result<String, Failure> {

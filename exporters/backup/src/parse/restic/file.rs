@@ -42,6 +42,12 @@ impl Id {
         Id(Sha256::digest(bytes).into())
     }
 
+    /// Its first eight bytes, which tell it from all others in a repository.
+    #[must_use]
+    pub fn short(&self) -> u64 {
+        self.0.first_chunk().map_or(0, |bytes| u64::from_be_bytes(*bytes))
+    }
+
     /// Reads 64 hexadecimal digits; `None` for any other name, such as that of a file that is still being written.
     #[must_use]
     pub fn parse(name: &str) -> Option<Id> {

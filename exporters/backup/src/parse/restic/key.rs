@@ -6,12 +6,17 @@ use scrypt::Params;
 use serde::Deserialize;
 
 use super::cipher::Key;
+use super::lean_scrypt;
 
-/// Memory that testing a password may take, in bytes. Restic chooses 32 MiB at most, and a key file is not authenticated: anyone
-/// who can write to the repository can ask for any amount.
-const MOST_MEMORY: u64 = 32 << 20;
-/// The same for the time: on a fast machine restic chooses about ten.
-const MOST_PASSES: u32 = 64;
+/// Memory that testing a password takes at most, in bytes. It is what restic chooses today.
+const MEMORY: u64 = 32 << 20;
+/// What a key file may ask for: early versions of restic chose 64 MiB, rustic chooses 128. A key file is not authenticated, so
+/// anyone who can write to the repository can ask for any amount.
+const MOST_ASKED: u64 = 128 << 20;
+/// The same for the time: on a fast machine restic chooses about ten passes over 32 MiB.
+const MOST_PASSES: u64 = 64;
+/// Everybody chooses 8. Some blocks are needed besides the memory above.
+const LARGEST_BLOCK: u32 = 1024;
 
 /// A key file whose password was not tested yet.
 #[derive(Clone, Debug, PartialEq)]
@@ -31,7 +36,7 @@ pub enum KeyError {
     #[error("the key derivation `{0}` is not known")]
     Derivation(String),
     /// Testing a password would take too much memory or time.
-    #[error("testing its password takes more than 32 MiB or too long; `restic key add` makes a key that takes less")]
+    #[error("it asks for more than 128 MiB or too much time; `restic key add` makes a key that takes less")]
     Expensive,
 }
 
@@ -77,12 +82,15 @@ impl KeyFile {
         })
     }
 
-    /// The master key of the repository; `None` if the key file has another password. Takes up to 32 MiB of memory and a second
-    /// of processor time.
+    /// The master key of the repository; `None` if the key file has another password. Takes up to 32 MiB of memory and about a
+    /// second of processor time.
     #[must_use]
     pub fn open(&self, password: &str) -> Option<Key> {
         let mut derived = [0; 64];
-        scrypt::scrypt(password.as_bytes(), &self.salt, &self.costs, &mut derived).ok()?;
+        match usize::try_from(asked(self.costs.n(), self.costs.r()).div_ceil(MEMORY)).ok()? {
+            1 => scrypt::scrypt(password.as_bytes(), &self.salt, &self.costs, &mut derived).ok()?,
+            step => lean_scrypt::derive(password.as_bytes(), &self.salt, &self.costs, step, &mut derived)?,
+        }
         let (encrypt, mac) = derived.split_first_chunk()?;
         let (mac_k, mac_r) = mac.split_first_chunk()?;
         let key = Key { encrypt: *encrypt, mac_k: *mac_k, mac_r: mac_r.try_into().ok()? };
@@ -90,11 +98,18 @@ impl KeyFile {
     }
 }
 
+/// The bytes that scrypt stores.
+fn asked(n: u64, r: u32) -> u64 {
+    n.saturating_mul(128 * u64::from(r))
+}
+
 fn costs(n: u64, r: u32, p: u32) -> Result<Params, KeyError> {
     if n < 2 || !n.is_power_of_two() || r == 0 || p == 0 {
         return Err(KeyError::Malformed(format!("scrypt cannot use N={n}, r={r}, p={p}")));
     }
-    if n.saturating_mul(128 * u64::from(r)) > MOST_MEMORY || p > MOST_PASSES {
+    // Blocks that are computed again take time too.
+    let passes = u64::from(p).saturating_mul(asked(n, r).div_ceil(MEMORY).saturating_pow(2));
+    if asked(n, r) > MOST_ASKED || passes > MOST_PASSES || r > LARGEST_BLOCK {
         return Err(KeyError::Expensive);
     }
     let log = u8::try_from(n.ilog2()).unwrap_or(u8::MAX);

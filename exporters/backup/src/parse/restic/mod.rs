@@ -5,6 +5,7 @@ pub mod cipher;
 pub mod file;
 pub mod group;
 pub mod key;
+mod lean_scrypt;
 pub mod lock;
 pub mod snapshot;
 
@@ -15,7 +16,7 @@ mod tests;
 
 pub use cipher::Key;
 pub use file::{Id, Unreadable};
-pub use group::Group;
+pub use group::{Group, GroupBy};
 pub use key::KeyFile;
 pub use lock::Lock;
 pub use snapshot::Snapshot;

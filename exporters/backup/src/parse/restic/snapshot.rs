@@ -27,6 +27,11 @@ pub struct Snapshot {
     /// What people wrote on it.
     #[serde(default, deserialize_with = "or_empty")]
     pub tags: Vec<String>,
+    /// The patterns of `--exclude`. Restic notes no other option that leaves out files.
+    #[serde(default, deserialize_with = "or_empty")]
+    pub excludes: Vec<String>,
+    /// The snapshot before it, which its files were compared with.
+    pub parent: Option<String>,
     /// The snapshot that this one is a copy of: `restic tag`, `rewrite` and `copy` write an old backup into a new file.
     pub original: Option<String>,
     /// What restic counted.
@@ -49,6 +54,14 @@ pub struct Summary {
     pub total_bytes_processed: Option<u64>,
     /// Bytes that were not in the repository before.
     pub data_added: Option<u64>,
+    /// Files that were not in its parent.
+    pub files_new: Option<u64>,
+    /// Folders that were not in its parent.
+    pub dirs_new: u64,
+    /// Folders that differ from those in its parent.
+    pub dirs_changed: u64,
+    /// All other folders.
+    pub dirs_unmodified: u64,
 }
 
 impl Snapshot {
@@ -72,6 +85,26 @@ impl Snapshot {
             added: summary.data_added,
             ..Backup::new(finished, Outcome::Ok)
         }
+    }
+
+    /// Whether it holds what a program wrote into a pipe. Its path is then a name that somebody chose, and no place on the host.
+    #[must_use]
+    pub fn is_stream(&self) -> bool {
+        let [path] = self.paths.as_slice() else { return false };
+        let Some(name) = path.strip_prefix(['/', '\\']).filter(|name| !name.contains('/')) else { return false };
+        let is_one_file = |summary: &Summary| {
+            let has_folders = [summary.dirs_new, summary.dirs_changed, summary.dirs_unmodified] != [0; 3];
+            summary.files_new.is_some() && summary.total_files_processed <= Some(1) && !has_folders
+        };
+        name == "stdin" || self.summary.as_ref().map_or_else(|| name.contains('.'), is_one_file)
+    }
+
+    /// Whether no earlier snapshot was used to make it. `restic copy` drops `parent`, and keeps the summary.
+    #[must_use]
+    pub fn is_first(&self) -> bool {
+        let is_all_new =
+            |summary: &Summary| summary.files_new.is_none() || summary.files_new == summary.total_files_processed;
+        self.parent.is_none() && self.summary.as_ref().is_none_or(is_all_new)
     }
 
     /// How long the backup took; zero if that is not known.

@@ -77,9 +77,16 @@ fn a_key_file_opens_with_its_password_only() {
 #[test]
 fn a_key_file_cannot_ask_for_any_amount_of_memory() {
     let file = |costs: &str| KeyFile::parse(format!(r#"{{"kdf":"scrypt",{costs},"salt":"","data":""}}"#).as_bytes());
-    assert!(file(r#""N":32768,"r":8,"p":8"#).is_ok());
-    for costs in [r#""N":65536,"r":8,"p":1"#, r#""N":9223372036854775808,"r":8,"p":1"#, r#""N":2,"r":8,"p":4294967295"#]
-    {
+    for costs in [r#""N":32768,"r":8,"p":8"#, r#""N":65536,"r":8,"p":1"#, r#""N":131072,"r":8,"p":1"#] {
+        assert!(file(costs).is_ok(), "{costs}");
+    }
+    for costs in [
+        r#""N":262144,"r":8,"p":1"#,
+        r#""N":131072,"r":8,"p":5"#,
+        r#""N":2,"r":131072,"p":64"#,
+        r#""N":9223372036854775808,"r":8,"p":1"#,
+        r#""N":2,"r":8,"p":4294967295"#,
+    ] {
         assert_eq!(file(costs), Err(KeyError::Expensive), "{costs}");
     }
     for costs in [r#""N":1000,"r":8,"p":1"#, r#""N":1,"r":8,"p":1"#, r#""N":2,"r":0,"p":1"#, r#""N":2,"r":1,"p":0"#] {
@@ -186,4 +193,24 @@ fn a_group_covers_what_stands_below_its_paths() {
     }
     assert!(group("pc", &["C:\\"]).covers(&group("pc", &["C:\\Users"])));
     assert!(!home.covers(&Group::of_host("odin".into())));
+}
+
+#[test]
+fn every_value_of_restic_for_group_by_is_read() {
+    for (text, shown) in
+        [("", ""), ("paths,host", "host,paths"), ("tag,hosts", "host,tags"), ("path, tags,", "paths,tags")]
+    {
+        assert_eq!(text.parse::<GroupBy>().unwrap().to_string(), shown);
+    }
+    assert!("user".parse::<GroupBy>().unwrap_err().contains("`user`"));
+}
+
+#[test]
+fn each_way_to_group_gives_other_names() {
+    let names = |tags: &[String]| {
+        GroupBy::all().map(|by| by.group("odin", &["/srv".to_owned()], tags).to_string()).collect::<Vec<_>>()
+    };
+    let tagged = ["", "odin", "/srv", "odin:/srv", "(db)", "odin (db)", "/srv (db)", "odin:/srv (db)"];
+    assert_eq!(names(&["db".to_owned()]), tagged);
+    assert_eq!(names(&[])[4..], ["(no tags)", "odin (no tags)", "/srv (no tags)", "odin:/srv (no tags)"]);
 }

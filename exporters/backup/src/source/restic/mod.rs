@@ -1,28 +1,35 @@
 //! A restic repository, read without `restic`: no lock is taken and nothing is written.
 //!
-//! With the password every snapshot says what it holds; each is read once ([`snapshots`]). Without it there are only the times of
-//! files. [`locks`] show what is running.
+//! With the password every snapshot says what it holds; each is read once ([`snapshots`]), and [`items`] makes a reading of them.
+//! Without it there are only the times of files. [`locks`] show what is running.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
 use std::sync::Mutex;
 
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::{Failure, FailureKind, lock};
 use jiff::Timestamp;
-use serde::Deserialize;
 
-use super::store::{Access, Address, Entry, Store};
-use super::{Method, Open, Paths, Source};
-use crate::model::{Backup, Item, Outcome, Reading};
-use crate::parse::restic::{Group, Id, Key, KeyFile, Snapshot, file};
+use super::store::{Entry, Store};
+use super::{Open as _, Source};
+use crate::model::{Backup, Gone, Outcome, Reading};
+use crate::parse::restic::{Id, Key, KeyFile, Snapshot, file};
 
+mod config;
+mod excerpt;
+mod grouping;
+mod hosts;
+mod items;
 mod locks;
+mod paths;
+mod replaced;
 mod snapshots;
+mod tags;
 #[cfg(test)]
 mod tests;
 
+pub use config::Config;
 use locks::Locks;
 use snapshots::Snapshots;
 
@@ -39,98 +46,6 @@ const MOST_REFUSED: usize = 10;
 
 /// Testing a password takes 32 MiB: one at a time in the whole process.
 static PASSWORD_TEST: Mutex<()> = Mutex::new(());
-
-/// The key `restic` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
-#[serde(try_from = "Keys")]
-pub struct Config {
-    repository: Address,
-    access: Access,
-    password_file: Option<SecretFile>,
-    filter: Filter,
-    group_by: GroupBy,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "kebab-case")]
-struct Keys {
-    repository: Address,
-    credentials_file: Option<SecretFile>,
-    ca_file: Option<PathBuf>,
-    region: Option<String>,
-    password_file: Option<SecretFile>,
-    host: Option<String>,
-    #[serde(default)]
-    paths: Vec<String>,
-    #[serde(default)]
-    tags: Vec<String>,
-    group_by: Option<GroupBy>,
-}
-
-/// Which snapshots count: those of the host that have all of the paths and all of the tags.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Filter {
-    host: Option<String>,
-    paths: Vec<String>,
-    tags: Vec<String>,
-}
-
-/// What makes an item, as restic writes it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
-enum GroupBy {
-    #[default]
-    #[serde(rename = "host,paths")]
-    HostAndPaths,
-    #[serde(rename = "host")]
-    Host,
-}
-
-impl TryFrom<Keys> for Config {
-    type Error = &'static str;
-
-    fn try_from(keys: Keys) -> Result<Config, Self::Error> {
-        let filter = Filter { host: keys.host, paths: keys.paths, tags: keys.tags };
-        if keys.password_file.is_none() && (filter != Filter::default() || keys.group_by.is_some()) {
-            return Err("`host`, `paths`, `tags` and `group-by` need `password-file`: snapshots are encrypted");
-        }
-        Ok(Config {
-            repository: keys.repository,
-            access: Access { credentials_file: keys.credentials_file, ca_file: keys.ca_file, region: keys.region },
-            password_file: keys.password_file,
-            filter,
-            group_by: keys.group_by.unwrap_or_default(),
-        })
-    }
-}
-
-impl Config {
-    /// Where a snapshot belongs; `None` if it does not count.
-    fn group(&self, snapshot: Snapshot) -> Option<Group> {
-        let Filter { host, paths, tags } = &self.filter;
-        let is_wanted = host.as_ref().is_none_or(|host| *host == snapshot.hostname)
-            && paths.iter().all(|path| snapshot.paths.contains(path))
-            && tags.iter().all(|tag| snapshot.tags.contains(tag));
-        is_wanted.then(|| match self.group_by {
-            GroupBy::HostAndPaths => Group::of(snapshot),
-            GroupBy::Host => Group::of_host(snapshot.hostname),
-        })
-    }
-}
-
-impl Open for Config {
-    fn open(&self, paths: &Paths) -> Box<dyn Source> {
-        let store = self.repository.open(&paths.root, self.access.clone());
-        Box::new(Restic::new(self.clone(), store))
-    }
-
-    fn location(&self) -> String {
-        self.repository.to_string()
-    }
-
-    fn method(&self) -> Method {
-        if self.password_file.is_some() { Method::Recorded } else { Method::FileTime }
-    }
-}
 
 /// A password, and the key files that it was tried on.
 #[derive(PartialEq, Eq)]
@@ -171,8 +86,8 @@ impl Source for Restic {
         let has_locks = locks.is_some();
         self.locks.read(locks.unwrap_or_default(), self.store.as_mut(), self.key.as_ref());
         let reading = match unreadable {
-            Some(_) => self.snapshots.reading(&self.locks, now)?,
-            None => by_file_times(&listed)?,
+            Some(_) => items::reading(self.snapshots.in_order(), &self.config, &self.locks, now)?,
+            None => by_file_times(&listed, now)?,
         };
         let stale_locks = has_locks.then(|| self.locks.stale(now));
         Ok(Reading { unreadable, stale_locks, free_bytes: self.store.free_bytes(), ..reading })
@@ -180,10 +95,15 @@ impl Source for Restic {
 }
 
 /// One item of all snapshots, by the times of their files.
-fn by_file_times(listed: &Listed) -> Result<Reading, Failure> {
+fn by_file_times(listed: &Listed, now: Timestamp) -> Result<Reading, Failure> {
     let backup = |file: &&Entry| Some(Backup::new(file.modified?, Outcome::Ok));
-    match listed.values().map(backup).collect() {
-        Some(backups) => Ok(Reading::of_one(Item { backups, ..Item::default() })),
+    match listed.values().map(backup).collect::<Option<Vec<Backup>>>() {
+        Some(mut backups) => {
+            backups.sort_by_key(|backup| backup.finished);
+            // Items with names were read with a password, which has been taken out of the configuration.
+            let gone = Gone::Removed { except: BTreeSet::new() };
+            Ok(Reading { gone, ..Reading::of_one(excerpt::item(backups, now)) })
+        }
         None => Err(Failure::new(FailureKind::Unsupported, "read", "the times of snapshots")
             .because("the server does not tell them; add `password-file`, and they are read from the snapshots")),
     }
@@ -232,10 +152,7 @@ impl Restic {
         let (mut problems, mut refused) = (BTreeMap::new(), 0);
         for (id, entry) in self.snapshots.keep_listed(listed) {
             match read_snapshot(self.store.as_mut(), id, &key) {
-                Ok(snapshot) => {
-                    let backup = snapshot.backup(entry.modified);
-                    self.snapshots.add(id, self.config.group(snapshot), backup);
-                }
+                Ok(snapshot) => self.snapshots.add(id, snapshot, entry.modified),
                 Err(failure) => match failure.kind {
                     // Deleted since the folder was listed.
                     FailureKind::Absent => {}
@@ -270,7 +187,9 @@ impl Restic {
 
     /// The master key, from the key file that has the password.
     fn find_key(&mut self, password_file: &SecretFile) -> Result<Key, Failure> {
-        let password = password_file.read_private(&environment)?;
+        // `restic init --insecure-no-password` makes a key with the empty password.
+        let is_empty = password_file.is_empty(&environment);
+        let password = if is_empty { Secret::new("") } else { password_file.read_private(&environment)? };
         let files = self.store.list("keys", MOST_KEYS)?.into_iter().map(|entry| entry.name).collect();
         let attempt = Attempt { password, files };
         let denied = |why: &str| Failure::new(FailureKind::Denied, "open", self.config.location()).because(why);
@@ -280,6 +199,9 @@ impl Restic {
             return Err(denied(why));
         }
         let mut why = format!("no key of the repository has the password in {password_file}");
+        if is_empty {
+            why.push_str(", which is empty");
+        }
         for file in &attempt.files {
             match KeyFile::parse(&self.store.get(&format!("keys/{file}"), FILE_LIMIT)?) {
                 Ok(file) => {

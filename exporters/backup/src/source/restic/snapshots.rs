@@ -1,81 +1,185 @@
-//! The snapshots that were read. A file never changes, as its name is the hash of it: each is read once.
+//! The snapshots that were read. A file never changes, as its name is the hash of it: each is read once, and a short record of it
+//! is kept for as long as it exists.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
 
-use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
 
 use super::Listed;
-use super::locks::Locks;
-use crate::model::{Backup, Item, Reading};
-use crate::parse::restic::{Group, Id};
+use crate::model::{Backup, Excludes, Outcome};
+use crate::parse::restic::{Id, Snapshot};
 
-/// Each item has some twenty series.
-const MOST_ITEMS: usize = 500;
+/// What a snapshot was made of. Those of one job share it.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Origin {
+    pub(super) host: Arc<str>,
+    /// Sorted.
+    pub(super) paths: Arc<[String]>,
+    /// Sorted.
+    pub(super) tags: Arc<[String]>,
+    pub(super) excludes: Arc<[String]>,
+    /// As [`Snapshot::is_stream`].
+    pub(super) is_stream: bool,
+}
 
-/// Backups by what they are backups of.
+/// One snapshot.
+#[derive(Debug)]
+pub(super) struct Stored {
+    /// As [`Id::short`].
+    id: u64,
+    /// The same of its parent; `FIRST` or `UNKNOWN`.
+    parent: u64,
+    pub(super) started: Timestamp,
+    nanoseconds: u64,
+    /// Bytes, files and new bytes, or `UNKNOWN`: an `Option` would take twice the memory.
+    counts: [u64; 3],
+    pub(super) origin: Arc<Origin>,
+}
+
+/// Snapshots that belong together, oldest first.
+pub(super) type Series<'a> = Vec<&'a Stored>;
+
+const FIRST: u64 = 0;
+const UNKNOWN: u64 = u64::MAX;
+
+/// All snapshots of a repository.
 #[derive(Debug, Default)]
 pub(super) struct Snapshots {
-    groups: BTreeMap<Group, Vec<(Id, Backup)>>,
-    /// Those that the configuration leaves out.
-    others: BTreeSet<Id>,
+    all: Vec<Stored>,
+    /// Filled only while snapshots are added.
+    shared: Option<Shared>,
+}
+
+/// What records have in common, each value once.
+#[derive(Debug, Default)]
+struct Shared {
+    hosts: BTreeSet<Arc<str>>,
+    lists: BTreeSet<Arc<[String]>>,
+    origins: BTreeSet<Arc<Origin>>,
+}
+
+impl Origin {
+    pub(super) fn excludes(&self) -> Excludes {
+        // `restic rewrite` takes files out, and does not note which.
+        Excludes { patterns: self.excludes.to_vec(), has_unnamed: self.tags.iter().any(|tag| tag == "rewrite") }
+    }
+}
+
+impl Stored {
+    pub(super) fn backup(&self) -> Backup {
+        let finished = self.started.checked_add(Duration::from_nanos(self.nanoseconds)).unwrap_or(self.started);
+        let (size, files, added) = (self.size(), self.files(), self.added());
+        Backup { started: Some(self.started), size, files, added, ..Backup::new(finished, Outcome::Ok) }
+    }
+
+    pub(super) fn size(&self) -> Option<u64> {
+        known(self.counts[0])
+    }
+
+    pub(super) fn files(&self) -> Option<u64> {
+        known(self.counts[1])
+    }
+
+    pub(super) fn added(&self) -> Option<u64> {
+        known(self.counts[2])
+    }
+
+    /// As [`Snapshot::is_first`].
+    pub(super) fn is_first(&self) -> bool {
+        self.parent == FIRST
+    }
+
+    /// Whether it was the next after `before`. If not, `restic forget` may have removed some between them.
+    pub(super) fn follows(&self, before: &Stored) -> bool {
+        self.parent == before.id
+    }
+}
+
+fn known(count: u64) -> Option<u64> {
+    (count != UNKNOWN).then_some(count)
 }
 
 impl Snapshots {
     /// Forgets the snapshots that are not listed any more, and returns those that were not read yet.
     pub(super) fn keep_listed<'a>(&mut self, listed: &Listed<'a>) -> Listed<'a> {
-        let mut new = listed.clone();
-        let mut is_listed = |id: &Id| new.remove(id).is_some();
-        self.groups.values_mut().for_each(|backups| backups.retain(|(id, _)| is_listed(id)));
-        self.others.retain(is_listed);
-        self.groups.retain(|_, backups| !backups.is_empty());
-        new
+        let mut new: BTreeSet<u64> = listed.keys().map(Id::short).collect();
+        self.all.retain(|stored| new.remove(&stored.id));
+        self.all.reserve_exact(new.len());
+        listed.iter().filter(|(id, _)| new.contains(&id.short())).map(|(id, entry)| (*id, *entry)).collect()
     }
 
-    pub(super) fn add(&mut self, id: Id, group: Option<Group>, backup: Backup) {
-        match group {
-            Some(group) => self.groups.entry(group).or_default().push((id, backup)),
-            None => drop(self.others.insert(id)),
-        }
+    /// `written` is the time of its file.
+    pub(super) fn add(&mut self, id: Id, snapshot: Snapshot, written: Option<Timestamp>) {
+        let backup = snapshot.backup(written);
+        let parent = snapshot.parent.as_deref().and_then(Id::parse).map_or(UNKNOWN, |parent| parent.short());
+        let parent = if snapshot.is_first() { FIRST } else { parent };
+        let origin = self.shared.get_or_insert_with(|| Shared::of(&self.all)).origin(snapshot);
+        self.all.push(Stored {
+            id: id.short(),
+            parent,
+            started: backup.data_time(),
+            nanoseconds: backup.finished.duration_since(backup.data_time()).as_nanos().try_into().unwrap_or(u64::MAX),
+            counts: [backup.size, backup.files, backup.added].map(|count| count.unwrap_or(UNKNOWN)),
+            origin,
+        });
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.groups.is_empty() && self.others.is_empty()
+        self.all.is_empty()
     }
 
-    /// The items, and the names of those that others have replaced. A lock names a host and no paths: a running backup is shown at
-    /// each item of its host, and at an only item whatever the host calls itself.
-    pub(super) fn reading(&self, locks: &Locks, now: Timestamp) -> Result<Reading, Failure> {
-        if self.groups.len() > MOST_ITEMS {
-            let what = format!("more than {MOST_ITEMS} sets of host and paths");
-            return Err(Failure::new(FailureKind::Oversized, "show", what)
-                .because("the paths seem to have new names each time; add `group-by: host`"));
+    /// All of them, oldest first.
+    pub(super) fn in_order(&mut self) -> &[Stored] {
+        if self.shared.take().is_some() {
+            self.all.sort_unstable_by_key(|stored| (stored.started, stored.nanoseconds, stored.id));
         }
-        let (replaced, current): (Vec<_>, Vec<_>) =
-            self.groups.iter().partition(|(group, backups)| self.is_replaced(group, backups));
-        let is_only = current.len() == 1;
-        let item = |(group, backups): (&Group, &Vec<(Id, Backup)>)| {
-            let backups = backups.iter().map(|(_, backup)| backup.clone()).collect();
-            let running_since = locks.running_since(now, |host| is_only || host == group.host());
-            (group.to_string(), Item { backups, running_since, ..Item::default() })
-        };
-        let mut items: BTreeMap<String, Item> = current.into_iter().map(item).collect();
-        if items.is_empty() {
-            let running_since = locks.running_since(now, |_| true);
-            items.insert(String::new(), Item { running_since, ..Item::default() });
-        }
-        let replaced = replaced.into_iter().map(|(group, _)| group.to_string()).collect();
-        Ok(Reading { items, replaced, ..Reading::default() })
-    }
-
-    /// Whether a newer good backup holds all that this group did: somebody added a folder, or removed one that stands in another.
-    fn is_replaced(&self, group: &Group, backups: &[(Id, Backup)]) -> bool {
-        let newest = newest(backups, |_| true);
-        let is_newer = |backups: &[(Id, Backup)]| self::newest(backups, Backup::is_good) > newest;
-        self.groups.iter().any(|(other, backups)| other != group && other.covers(group) && is_newer(backups))
+        &self.all
     }
 }
 
-fn newest(backups: &[(Id, Backup)], is_counted: impl Fn(&Backup) -> bool) -> Option<Timestamp> {
-    backups.iter().filter(|(_, backup)| is_counted(backup)).map(|(_, backup)| backup.data_time()).max()
+impl Shared {
+    fn of(all: &[Stored]) -> Shared {
+        let mut shared = Shared::default();
+        for Stored { origin, .. } in all {
+            if shared.origins.insert(Arc::clone(origin)) {
+                shared.hosts.insert(Arc::clone(&origin.host));
+                shared.lists.extend([&origin.paths, &origin.tags, &origin.excludes].map(Arc::clone));
+            }
+        }
+        shared
+    }
+
+    fn origin(&mut self, snapshot: Snapshot) -> Arc<Origin> {
+        let is_stream = snapshot.is_stream();
+        let Snapshot { hostname, mut paths, mut tags, excludes, .. } = snapshot;
+        for list in [&mut paths, &mut tags] {
+            list.sort_unstable();
+            list.dedup();
+        }
+        let [paths, tags, excludes] = [paths, tags, excludes].map(|list| share(&mut self.lists, list.into()));
+        let host = share(&mut self.hosts, hostname.into());
+        share(&mut self.origins, Arc::new(Origin { host, paths, tags, excludes, is_stream }))
+    }
+}
+
+fn share<T: Ord + ?Sized>(known: &mut BTreeSet<Arc<T>>, value: Arc<T>) -> Arc<T> {
+    known.get(&value).cloned().unwrap_or_else(|| {
+        known.insert(Arc::clone(&value));
+        value
+    })
+}
+
+/// Whether each of two series has a snapshot between two of the other.
+pub(super) fn alternate(one: &[&Stored], other: &[&Stored]) -> bool {
+    surrounds(one, other) && surrounds(other, one)
+}
+
+/// Whether `inner` has a snapshot after the first and before the last of `outer`.
+fn surrounds(outer: &[&Stored], inner: &[&Stored]) -> bool {
+    let (Some(first), Some(last)) = (outer.first(), outer.last()) else { return false };
+    inner
+        .get(inner.partition_point(|stored| stored.started <= first.started))
+        .is_some_and(|next| next.started < last.started)
 }

@@ -12,6 +12,10 @@ use tempfile::TempDir;
 
 use super::*;
 use crate::parse::restic::testing::{KEY, OTHER_KEY, encrypt, key_file};
+use crate::source::Method;
+
+mod jobs;
+mod replacing;
 
 /// A repository in memory, with the requests that S3 needs. Clones share it.
 #[derive(Clone, Default)]
@@ -133,7 +137,10 @@ fn three_thousand_snapshots_are_read_once() {
     }
     let mut source = source(&memory, &folder, "");
     let reading = source.read(at(NOW)).unwrap();
-    assert_eq!(["odin:/home", "pi:/home"].map(|item| reading.items[item].backups.len()), [1500; 2]);
+    assert_eq!(
+        ["odin:/home", "pi:/home"].map(|item| (reading.items[item].count, reading.items[item].backups.len())),
+        [(Some(1500), 13); 2]
+    );
     let requests = memory.requests();
     let count = |prefix: &str| requests.iter().filter(|request| request.starts_with(prefix)).count();
     assert_eq!((count("LIST"), count("GET keys/"), count("GET snapshots/"), requests.len()), (2, 1, 3000, 3003));
@@ -144,28 +151,6 @@ fn three_thousand_snapshots_are_read_once() {
     let new = memory.snapshot("2026-12-18T04:00:00Z", "odin", &["/home"]);
     source.read(at(NOW)).unwrap();
     assert_eq!(memory.requests(), [LIST.to_owned(), format!("GET {new}")]);
-}
-
-#[test]
-fn an_item_is_replaced_by_a_newer_one_that_holds_all_of_it() {
-    let (memory, folder) = (Memory::new(&KEY, "right"), tempfile::tempdir().unwrap());
-    let mut source = source(&memory, &folder, "");
-    memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home", "/srv/photos"]);
-    memory.snapshot("2026-12-15T02:00:00Z", "pi", &["/home"]);
-    let older = "2026-12-14T02:00:00Z";
-    memory.snapshot(older, "odin", &["/"]);
-    assert_eq!(names(&source.read(at(NOW)).unwrap()), ["odin:/", "odin:/home,/srv/photos", "pi:/home"]);
-    // Nothing can be restored from an empty backup.
-    let empty = json!({"time": "2026-12-16T02:00:00Z", "hostname": "odin", "paths": ["/home", "/srv"],
-        "summary": {"total_files_processed": 0}});
-    let empty = memory.store(&KEY, "snapshots", &empty);
-    assert!(source.read(at(NOW)).unwrap().replaced.is_empty());
-    memory.remove(&empty);
-    memory.snapshot("2026-12-16T02:00:00Z", "odin", &["/home", "/srv"]);
-    let reading = source.read(at(NOW)).unwrap();
-    // The last backup of `/` covered more, and there is no newer one: that is true, and stays.
-    assert_eq!(names(&reading), ["odin:/", "odin:/home,/srv", "pi:/home"]);
-    assert_eq!(reading.replaced, ["odin:/home,/srv/photos".to_owned()].into());
 }
 
 #[test]
@@ -311,6 +296,18 @@ fn a_mistake_in_the_configuration_is_explained() {
     let error = |keys: &str| parse::<Config>("restic", keys).unwrap_err().to_string();
     let alone = error("repository: /srv/restic\nhost: odin");
     assert!(alone.contains("need `password-file`"), "{alone}");
-    let group = error("repository: /srv/restic\npassword-file: /p\ngroup-by: tags");
+    let group = error("repository: /srv/restic\npassword-file: /p\ngroup-by: user");
     assert!(group.contains("host,paths"), "{group}");
+}
+
+#[test]
+fn an_empty_password_file_opens_a_repository_without_a_password() {
+    for (password, opens) in [("", true), ("right", false)] {
+        let memory = Memory::new(&KEY, password);
+        memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
+        let config = parse("restic", "repository: /srv/restic\npassword-file: /dev/null").unwrap();
+        let read = Restic::new(config, Box::new(memory)).read(at(NOW));
+        assert_eq!(read.is_ok(), opens);
+        assert!(opens || text(read).ends_with("the password in /dev/null, which is empty"));
+    }
 }

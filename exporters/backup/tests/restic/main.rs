@@ -22,6 +22,9 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::Value;
 use tempfile::TempDir;
 
+mod excludes;
+mod jobs;
+
 const PASSWORD: &str = "first";
 const SECOND_PASSWORD: &str = "second";
 /// Debian 12 has restic 0.14, Debian 13 has 0.18.
