@@ -18,6 +18,7 @@ seeds() { # TARGET
     kstat) ls common/zfs/fixtures/*/healthy/proc/spl/kstat/zfs/*/{state,txgs} ;;
     s3_list) ls exporters/backup/fixtures/s3/*.xml fuzz/seeds/s3_list/* ;;
     kubernetes) ls exporters/backup/fixtures/kubernetes/*.json fuzz/seeds/kubernetes/* ;;
+    restic_snapshot) ls exporters/backup/fixtures/kopia/*.json fuzz/seeds/restic_snapshot/* ;;
     restic_key) ls exporters/backup/fixtures/restic/*/keys/* ;;
     *) ls "fuzz/seeds/$1"/* ;;
   esac

@@ -1,11 +1,24 @@
-//! The snapshot sources of a kopia server (`GET /api/v1/control/sources`, checked with kopia 0.23).
+//! The snapshot sources of a kopia server (`GET /api/v1/control/sources`; kopia's `internal/serverapi` and
+//! `internal/server/source_manager.go`, checked with 0.23).
 
 use gjallarhorn_service::FailureKind;
-use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
-use crate::model::{Backup, Item, Outcome, Reading, Schedule};
+use crate::model::schedule::ScheduleError;
+use crate::model::{Content, Held, Item, Reading, Schedule, Storage};
+
+mod snapshot;
+mod status;
+#[cfg(test)]
+mod tests;
+
+use snapshot::Snapshot;
+pub use status::{Repository, Status};
+
+/// A running snapshot writes a checkpoint every 45 minutes, and a server looks for those of other processes every four hours.
+const RUNNING: SignedDuration = SignedDuration::from_hours(5);
 
 /// What the server answers.
 #[derive(Debug, Deserialize)]
@@ -49,30 +62,16 @@ struct TimeOfDay {
     min: u8,
 }
 
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Snapshot {
-    start_time: Timestamp,
-    end_time: Timestamp,
-    /// Why it is only a checkpoint of a snapshot that was interrupted.
-    #[serde(default)]
-    incomplete: String,
-    stats: Stats,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct Stats {
-    total_size: u64,
-    file_count: u64,
-    #[serde(default)]
-    error_count: u64,
-}
-
 impl Sources {
-    /// One item for each source, `user@host:path`. `zone` is that of the server's clock.
+    /// One item for each source, `user@host:path`, long after the answer. `zone` is that of the server's clock.
     #[must_use]
     pub fn reading(&self, zone: &TimeZone) -> Reading {
+        self.reading_at(zone, Timestamp::MAX, &Storage::Unknown)
+    }
+
+    /// The same at `now`, for a repository in `storage`.
+    #[must_use]
+    pub fn reading_at(&self, zone: &TimeZone, now: Timestamp, storage: &Storage) -> Reading {
         let mut reading = Reading::default();
         for source in &self.sources {
             let Name { host, user_name, path } = &source.source;
@@ -81,76 +80,64 @@ impl Sources {
                 reading.leave_out(FailureKind::Malformed, format!("the schedule of {name}: {error}"));
                 None
             });
-            // The server names only the newest snapshot of each source.
-            let backups = source.last_snapshot.iter().map(Snapshot::backup).collect();
-            let paused = source.status == "PAUSED";
-            reading.items.insert(name, Item { backups, schedule, paused, is_excerpt: true, ..Item::default() });
+            if source.status == "FAILED" {
+                let why = format!("the server cannot read the policy or the snapshots of {name}; see its log");
+                reading.leave_out(FailureKind::Refused, why);
+            }
+            reading.items.insert(name, Item { schedule, ..source.item(now, storage) });
+        }
+        if self.sources.iter().any(|source| source.schedule.manual) {
+            reading.notes.push(
+                "kopia calls a source manual after a snapshot with `--stdin-file` or `--override-source`. \
+                 Its next snapshot is expected only if the target has `every` or `cron`"
+                    .to_owned(),
+            );
         }
         reading
     }
 }
 
+impl Source {
+    /// The server names only the newest snapshot, also if that is the checkpoint of one that is still running.
+    fn item(&self, now: Timestamp, storage: &Storage) -> Item {
+        let item = Item { paused: self.status == "PAUSED", is_excerpt: true, ..Item::default() };
+        let Some(last) = &self.last_snapshot else {
+            // The server has not looked yet.
+            return Item { is_runs: ["FAILED", "UNKNOWN"].contains(&self.status.as_str()), ..item };
+        };
+        if last.is_checkpoint() && (self.status == "UPLOADING" || now.duration_since(last.end_time) < RUNNING) {
+            // The last complete one is hidden behind it, and still counts.
+            let running_since = (now.duration_since(last.end_time) < RUNNING).then_some(last.start_time);
+            return Item { running_since, is_runs: true, ..item };
+        }
+        let backup = last.backup();
+        // `--stdin-file` makes a folder with one file, under any path.
+        let is_stream = self.schedule.manual && backup.files == Some(1);
+        let is_folder = backup.is_good() && !is_stream && self.source.path.starts_with('/');
+        let content = is_folder.then(|| Content {
+            held: Held::Folders(last.folders(&self.source.host, &self.source.path)),
+            time: last.start_time,
+            is_current: true,
+            storage: storage.clone(),
+        });
+        Item { backups: vec![backup], problem: last.problem(), contents: content.into_iter().collect(), ..item }
+    }
+}
+
 impl Scheduling {
-    /// `None` if it has none, or several: then the configuration has to say when a snapshot is expected.
-    fn schedule(&self, zone: &TimeZone) -> Result<Option<Schedule>, crate::model::schedule::ScheduleError> {
-        let text = match (self.interval_seconds, self.time_of_day.as_slice(), self.cron.as_slice()) {
-            _ if self.manual => return Ok(Some(Schedule::Unscheduled)),
-            (0, [], [cron]) => cron.clone(),
-            (0, [TimeOfDay { hour, min }], []) => format!("{min} {hour} * * *"),
-            (seconds, [], []) if seconds > 0 => format!("@every {seconds}s"),
-            _ => return Ok(None),
-        };
-        Schedule::parse(&text, zone).map(Some)
-    }
-}
-
-impl Snapshot {
-    fn backup(&self) -> Backup {
-        let Stats { total_size, file_count, error_count } = self.stats;
-        let outcome = match (self.incomplete.is_empty(), error_count) {
-            (true, 0) => Outcome::Ok,
-            _ => Outcome::Partial,
-        };
-        Backup {
-            started: Some(self.start_time),
-            size: Some(total_size),
-            files: Some(file_count),
-            errors: Some(error_count),
-            ..Backup::new(self.end_time, outcome)
+    /// Kopia takes whichever of its times comes first. `None` if it has none.
+    fn schedule(&self, zone: &TimeZone) -> Result<Option<Schedule>, ScheduleError> {
+        if self.manual {
+            return Ok(Some(Schedule::Unscheduled));
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// What kopia 0.23 answered about a folder with an interval, one with a time of day, and one without a schedule.
-    #[test]
-    fn each_source_has_its_newest_snapshot_and_its_schedule() {
-        let sources: Sources = serde_json::from_slice(include_bytes!("../../fixtures/kopia/sources.json"))
-            .expect("the answer of a server");
-        let reading = sources.reading(&TimeZone::UTC);
-        assert_eq!(reading.left_out, None);
-        let item = |path: &str| &reading.items[&format!("root@odin:/srv/{path}")];
-        let newest = &item("photos").backups[0];
-        assert_eq!((newest.outcome, newest.files, newest.size), (Outcome::Ok, Some(2), Some(5)));
-        let schedule = |path: &str| item(path).schedule.clone().expect("a schedule");
-        let parse = |text: &str| Schedule::parse(text, &TimeZone::UTC).expect("a schedule");
-        assert_eq!(schedule("photos"), parse("@every 6h"));
-        assert_eq!(schedule("dumps"), parse("30 2 * * *"));
-        assert_eq!(schedule("manual"), Schedule::Unscheduled);
-    }
-
-    #[test]
-    fn a_snapshot_with_errors_and_a_checkpoint_are_incomplete() {
-        let times = r#""startTime": "2026-12-22T02:30:00Z", "endTime": "2026-12-22T02:31:00Z""#;
-        for rest in [
-            r#""stats": {"totalSize": 1, "fileCount": 1, "errorCount": 1}"#,
-            r#""incomplete": "canceled", "stats": {"totalSize": 1, "fileCount": 1}"#,
-        ] {
-            let snapshot: Snapshot = serde_json::from_str(&format!("{{{times}, {rest}}}")).expect("a snapshot");
-            assert_eq!(snapshot.backup().outcome, Outcome::Partial, "{rest}");
+        let interval = std::time::Duration::from_secs(self.interval_seconds);
+        let mut all = Vec::from_iter((!interval.is_zero()).then_some(Schedule::Every(interval)));
+        for TimeOfDay { hour, min } in &self.time_of_day {
+            all.push(Schedule::parse(&format!("{min} {hour} * * *"), zone)?);
         }
+        for line in &self.cron {
+            all.extend(Schedule::of_kopia(line, zone)?);
+        }
+        Ok((!all.is_empty()).then(|| Schedule::earliest(all)))
     }
 }

@@ -1,5 +1,6 @@
 //! Snapshots of kopia, as a kopia server describes them. The repository itself is not read.
 
+use std::net::IpAddr;
 use std::path::PathBuf;
 
 use base64::Engine as _;
@@ -9,15 +10,19 @@ use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 
 use super::store::Access;
 use super::store::http::{Http, REDIRECT};
+use super::store::place::{host_of, storage_at};
 use super::{Open, Paths, Source};
-use crate::model::Reading;
-use crate::parse::kopia::Sources;
+use crate::model::{Reading, Storage};
+use crate::parse::kopia::{Repository, Sources, Status};
 
 /// The list of snapshot sources. Only the control user may read it without a login page.
-const PATH: &str = "/api/v1/control/sources";
+const SOURCES: &str = "/api/v1/control/sources";
+/// What the server says of its repository.
+const STATUS: &str = "/api/v1/control/status";
 
 /// The key `kopia` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -48,16 +53,24 @@ struct Kopia {
 }
 
 impl Source for Kopia {
-    fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
-        let url = format!("{}{PATH}", self.url);
+    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+        let sources: Sources = self.get(SOURCES)?;
+        // Only coverage needs it, and can do without.
+        let storage = self.get(STATUS).map_or(Storage::Unknown, |status| self.storage(&status));
+        Ok(sources.reading_at(&TimeZone::system(), now, &storage))
+    }
+}
+
+impl Kopia {
+    fn get<T: DeserializeOwned>(&mut self, path: &str) -> Result<T, Failure> {
+        let url = format!("{}{path}", self.url);
         let failed = |kind| Failure::new(kind, "read", url.clone());
         let authorization = self.authorization()?;
         let response = self.http.get(&url, &[("authorization", &authorization)], failed)?;
         let reason = match response.status {
             200 => {
-                let sources: Sources = serde_json::from_slice(&response.body)
-                    .map_err(|error| failed(FailureKind::Malformed).because(error))?;
-                return Ok(sources.reading(&TimeZone::system()));
+                return serde_json::from_slice(&response.body)
+                    .map_err(|error| failed(FailureKind::Malformed).because(error));
             }
             401 | 403 => {
                 let advice = "the user or the password is wrong; it must be the server's control user \
@@ -70,9 +83,23 @@ impl Source for Kopia {
         };
         Err(failed(FailureKind::Refused).because(reason))
     }
-}
 
-impl Kopia {
+    fn storage(&self, status: &Status) -> Storage {
+        let host = host_of(&self.url);
+        let is_here = host == "localhost" || host.parse().is_ok_and(|address: IpAddr| address.is_loopback());
+        match status.repository() {
+            Repository::Folder(Some(path)) if is_here => Storage::Folder(path.to_owned()),
+            Repository::Folder(_) => Storage::Server(host),
+            // The loopback address of the kopia server is not that of this machine.
+            Repository::Server(address) if ["localhost", "127.0.0.1", "::1"].contains(&host_of(address).as_str()) => {
+                Storage::Server(host)
+            }
+            Repository::Server(address) => storage_at(address),
+            Repository::Cloud => Storage::Cloud,
+            Repository::Unknown => Storage::Unknown,
+        }
+    }
+
     fn authorization(&self) -> Result<String, Failure> {
         let credentials =
             self.access.credentials()?.ok_or_else(|| Failure::new(FailureKind::Absent, "read", "password"))?;

@@ -242,8 +242,9 @@ fn kopia(state: &State, root: &Path) -> Option<Prepared> {
     let (before, now) = (answer(snapshots.iter().rev().nth(1)), answer(snapshots.last()));
     let status = if state.is_readable { "200 OK" } else { "403 Forbidden" };
     let asked = Arc::new(AtomicUsize::new(0));
-    let server = Fake::start(move |_| {
-        response(status, "", if asked.fetch_add(1, Ordering::Relaxed) < 2 { &before } else { &now })
+    let server = Fake::start(move |head| {
+        let is_reading = usize::from(head.contains("/control/sources"));
+        response(status, "", if asked.fetch_add(is_reading, Ordering::Relaxed) < 2 { &before } else { &now })
     });
     let credentials = root.join("credentials");
     write(&credentials, "KOPIA_USERNAME=control\nKOPIA_PASSWORD=right\n", NOON);
