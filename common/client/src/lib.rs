@@ -19,6 +19,7 @@
 //! # }
 //! ```
 
+mod blocking;
 mod client;
 mod connect;
 mod error;
@@ -31,6 +32,7 @@ pub use bytes::Bytes;
 pub use hyper::Method;
 pub use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
 
+pub use crate::blocking::Blocking;
 pub use crate::client::{Client, Settings};
 pub use crate::error::{Delivery, Error, ErrorKind, Stage};
 pub use crate::message::{Request, Response};

@@ -14,6 +14,7 @@ use rustls::server::ParsedCertificate;
 use rustls::{CertificateError, DigitallySignedStruct, RootCertStore, SignatureScheme};
 use webpki_roots::TLS_SERVER_ROOTS;
 
+use crate::blocking::Blocking;
 use crate::error::Error;
 
 static SYSTEM: OnceLock<System> = OnceLock::new();
@@ -40,8 +41,9 @@ impl System {
 
 /// Reads the system's certificates, on another thread and only once.
 pub(crate) async fn read_system() {
+    static READER: Blocking = Blocking::new("certificates", 1);
     if SYSTEM.get().is_none() {
-        let _ = tokio::task::spawn_blocking(|| SYSTEM.get_or_init(System::read)).await;
+        let _ = READER.run(|| SYSTEM.get_or_init(System::read)).await;
     }
 }
 

@@ -1,5 +1,6 @@
 //! A set of samples. They are formatted once, when the snapshot is made, and copied at every scrape.
 
+use std::collections::BTreeMap;
 use std::hash::BuildHasher as _;
 
 use foldhash::HashSet;
@@ -19,6 +20,7 @@ pub struct Snapshot {
     families: Vec<(&'static str, String)>,
     series: usize,
     drops: Drops,
+    over_limit: BTreeMap<&'static str, usize>,
 }
 
 /// Number of dropped samples by reason. Either there is a bug, or the machine has more than the limit.
@@ -57,6 +59,11 @@ impl Snapshot {
         self.drops
     }
 
+    /// The families with samples over the limit of series, and their number.
+    pub fn over_limit(&self) -> impl Iterator<Item = (&'static str, usize)> {
+        self.over_limit.iter().map(|(family, count)| (*family, *count))
+    }
+
     /// The formatted lines of a family; empty if it has no samples.
     #[must_use]
     pub fn lines(&self, definition: &Definition) -> &str {
@@ -75,6 +82,7 @@ pub struct SnapshotBuilder {
     series: usize,
     limit: usize,
     drops: Drops,
+    over_limit: BTreeMap<&'static str, usize>,
 }
 
 impl SnapshotBuilder {
@@ -162,13 +170,24 @@ impl SnapshotBuilder {
         write_line(lines, definition, "_count", pairs(definition, &labels), histogram.count.into());
     }
 
+    /// Adds the samples of `push` together or not at all: they count as over the limit unless there is room for `most` series,
+    /// and so do all later ones. Returns whether none of them was over the limit.
+    pub fn together(&mut self, most: usize, push: impl FnOnce(&mut SnapshotBuilder)) -> bool {
+        if self.series + most > self.limit {
+            self.limit = self.series;
+        }
+        let before = self.drops.over_limit;
+        push(self);
+        self.drops.over_limit == before
+    }
+
     /// Makes the snapshot.
     #[must_use]
     pub fn finish(self) -> Snapshot {
         let mut families = self.families;
         let oversized = families.iter_mut().filter(|(_, lines)| lines.capacity() > 2 * lines.len());
         oversized.for_each(|(_, lines)| lines.shrink_to_fit());
-        Snapshot { families, series: self.series, drops: self.drops }
+        Snapshot { families, series: self.series, drops: self.drops, over_limit: self.over_limit }
     }
 
     /// Whether a sample with these labels and `more` series can be added. Counts the series, or the dropped sample.
@@ -177,6 +196,7 @@ impl SnapshotBuilder {
             self.drops.outside_table += 1;
         } else if self.series + more > self.limit {
             self.drops.over_limit += 1;
+            *self.over_limit.entry(definition.name).or_default() += 1;
         } else if !self.seen.insert(self.hasher.hash_one((definition.name, labels))) {
             self.drops.twice += 1;
         } else {

@@ -1,8 +1,22 @@
 //! The metrics by which every program reports its own health and that of its sources.
 
-/// The states of a source: `ok`, or one of [`FailureKind`].
-pub const STATES: &[&str] =
-    &["ok", "absent", "denied", "refused", "timeout", "blocked", "oversized", "malformed", "unsupported", "lost"];
+/// The states of a source: `ok`, one of [`FailureKind`](crate::FailureKind), or [`WAITING`].
+pub const STATES: &[&str] = &[
+    "ok",
+    "absent",
+    "denied",
+    "refused",
+    "timeout",
+    "blocked",
+    "oversized",
+    "malformed",
+    "unsupported",
+    "lost",
+    WAITING,
+];
+
+/// The state of an item that is due and gets no thread.
+pub const WAITING: &str = "waiting";
 
 gjallarhorn_metrics::families! {
     /// Version of the running program, value 1.
@@ -28,6 +42,9 @@ gjallarhorn_metrics::families! {
     pub SOURCE_ERRORS = counter "gjallarhorn_source_errors_total" None [role, source, item];
     /// Samples left out of the last page: over the role's limit, outside the family's table, or twice.
     pub SERIES_DROPPED = gauge "gjallarhorn_series_dropped" None [role];
+    /// Series of the metric in the label `family` that were left out of the last page because the role has more than its limit. No
+    /// series if there are none.
+    pub SERIES_LEFT_OUT = gauge "gjallarhorn_series_left_out" None [role, family];
     /// Things the source showed in a layout this version does not know, at its last attempt.
     pub UNKNOWN_LAYOUT = gauge "gjallarhorn_unknown_layout" None [role, source];
 }

@@ -10,8 +10,11 @@ use std::time::Duration;
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder, encode};
 
 use crate::clock::Timestamp;
-use crate::failure::{Failure, FailureKind, chain};
+use crate::failure::FailureKind;
 use crate::{families, lock};
+pub use handles::{RoleHandle, SourceHandle};
+
+mod handles;
 
 /// At most this many series of self-health on one page.
 const SERIES_LIMIT: usize = 100_000;
@@ -38,11 +41,13 @@ struct Key {
     item: String,
 }
 
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Debug, Default)]
 struct RoleRow {
     expected: bool,
     active: bool,
     dropped: usize,
+    /// Series over the limit, by family.
+    left_out: BTreeMap<&'static str, usize>,
 }
 
 #[derive(Debug, Default)]
@@ -56,6 +61,8 @@ struct Row {
     last_success: Option<Timestamp>,
     took: Option<Duration>,
     blocked_since: Option<Timestamp>,
+    /// Whether the next attempt is late because it has no thread. It stays so until that attempt ends.
+    is_waiting: bool,
     /// The error of the last attempt; empty if it succeeded.
     error: String,
     /// Failed attempts, by [`FailureKind`].
@@ -71,7 +78,7 @@ pub struct SourceReport {
     pub source: &'static str,
     /// The item, such as a pool; empty for the source as a whole.
     pub item: String,
-    /// `ok`, a [`FailureKind`], or `never asked`.
+    /// `ok`, a [`FailureKind`], `waiting`, or `never asked`.
     pub state: &'static str,
     /// When it was last read successfully.
     pub last_success: Option<Timestamp>,
@@ -198,6 +205,9 @@ impl Table {
             out.push(&families::ROLE_EXPECTED, [role], row.expected);
             out.push(&families::ROLE_ACTIVE, [role], row.active);
             out.push(&families::SERIES_DROPPED, [role], row.dropped);
+            for (family, count) in &row.left_out {
+                out.push(&families::SERIES_LEFT_OUT, [role, family], *count);
+            }
         }
         for (key, row) in &self.sources {
             let (at, blocked_since) = ([key.role, key.source, &key.item], self.blocked_since(key, row));
@@ -222,6 +232,9 @@ impl Row {
     fn state(&self, blocked_since: Option<Timestamp>) -> Option<&'static str> {
         if blocked_since.is_some() {
             return Some(FailureKind::Blocked.word());
+        }
+        if self.is_waiting {
+            return Some(families::WAITING);
         }
         self.outcome.map(|outcome| outcome.map_or_else(FailureKind::word, |()| "ok"))
     }
@@ -250,122 +263,6 @@ impl Row {
         } else {
             out.push(&families::SOURCE_ERRORS, at, self.errors.iter().sum::<u64>());
         }
-    }
-}
-
-/// Reports attempts to read one source or one of its items.
-#[derive(Clone, Debug)]
-pub struct SourceHandle {
-    health: Health,
-    key: Key,
-}
-
-impl SourceHandle {
-    /// An attempt begins at `now`. If it has not ended after `deadline`, the source is blocked.
-    pub fn began(&self, now: Timestamp, deadline: Duration) {
-        if let Some(row) = self.health.lock().sources.get_mut(&self.key) {
-            row.running = Some((now, deadline));
-        }
-    }
-
-    /// An attempt that began at `began` has just ended; `failure` is `None` if it succeeded.
-    pub(crate) fn ended(&self, failure: Option<&Failure>, began: Timestamp) {
-        match failure {
-            None => self.succeeded(began, began.elapsed()),
-            Some(failure) => self.failed_with(failure, began, began.elapsed()),
-        }
-    }
-
-    /// An attempt that began at `at` succeeded after `took`.
-    pub fn succeeded(&self, at: Timestamp, took: Duration) {
-        self.write(|row| {
-            row.running = None;
-            row.outcome = Some(Ok(()));
-            row.last_success = Some(at);
-            row.took = Some(took);
-            row.blocked_since = None;
-            row.error.clear();
-        });
-    }
-
-    /// An attempt that began at `at` failed after `took`. If it could not be made because an earlier call hangs (`blocked`),
-    /// the source is blocked since the first such attempt.
-    pub fn failed(&self, kind: FailureKind, at: Timestamp, took: Duration) {
-        self.fail(kind, String::new(), at, took);
-    }
-
-    /// Like [`SourceHandle::failed`], with an error text for the log and for `explain`.
-    pub fn failed_with(&self, failure: &Failure, at: Timestamp, took: Duration) {
-        self.fail(failure.kind, chain(failure), at, took);
-    }
-
-    fn fail(&self, kind: FailureKind, error: String, at: Timestamp, took: Duration) {
-        self.write(|row| {
-            let blocked_since = (kind == FailureKind::Blocked).then(|| row.blocked_since.unwrap_or(at));
-            row.running = None;
-            row.outcome = Some(Err(kind));
-            row.took = Some(took);
-            row.blocked_since = blocked_since;
-            row.error = error;
-            row.errors[kind as usize] += 1;
-        });
-    }
-
-    /// An attempt that began at `since` has exceeded its deadline and still runs. The source is blocked until an attempt ends,
-    /// which counts as one error.
-    pub fn blocked_since(&self, since: Timestamp) {
-        self.write(|row| {
-            if row.blocked_since != Some(since) {
-                row.errors[FailureKind::Blocked as usize] += 1;
-            }
-            row.blocked_since = Some(since);
-        });
-    }
-
-    /// Changes the row, and logs one line if that changes its state.
-    fn write(&self, change: impl FnOnce(&mut Row)) {
-        let mut table = self.health.lock();
-        let Some(row) = table.sources.get_mut(&self.key) else { return };
-        let before = row.state(row.blocked_since);
-        change(row);
-        let (state, error) = (row.state(row.blocked_since), row.error.clone());
-        drop(table);
-        let Key { role, source, item } = &self.key;
-        match (before, state) {
-            (before, state) if before == state => {}
-            (None, Some("ok")) => tracing::debug!(role, source, item, "source is up"),
-            (_, Some("ok")) => tracing::info!(role, source, item, "source is up again"),
-            (_, Some(state)) => tracing::warn!(role, source, item, state, error, "cannot read source"),
-            (_, None) => {}
-        }
-    }
-}
-
-/// Reports the state of one role.
-#[derive(Clone, Debug)]
-pub struct RoleHandle {
-    health: Health,
-    role: &'static str,
-}
-
-impl RoleHandle {
-    /// Sets whether this host should have what the role monitors.
-    pub fn expected(&self, expected: bool) {
-        self.write(|row| row.expected = expected);
-    }
-
-    /// Sets whether the role has found what it monitors.
-    pub fn active(&self, active: bool) {
-        self.write(|row| row.active = active);
-    }
-
-    /// Sets how many samples of the role were dropped from the last page.
-    pub fn dropped(&self, dropped: usize) {
-        self.write(|row| row.dropped = dropped);
-    }
-
-    fn write(&self, change: impl FnOnce(&mut RoleRow)) {
-        change(self.health.lock().roles.entry(self.role).or_default());
     }
 }
 

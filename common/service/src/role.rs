@@ -5,9 +5,11 @@ use std::sync::{Arc, Condvar, Mutex, PoisonError};
 use std::time::Duration;
 
 use gjallarhorn_metrics::Definition;
+use tokio::sync::Notify;
 
 use crate::clock::Timestamp;
 use crate::failure::Failure;
+use crate::health::SourceHandle;
 use crate::http::{Head, Reply};
 use crate::lock;
 use crate::results::Results;
@@ -20,7 +22,7 @@ pub type Propose<Config> = Option<fn(&Config, &Path, &Path) -> String>;
 
 /// One exporter of the program: a family table, and polls that read its sources.
 ///
-/// Its polls run on threads of their own, never on the event loop. They put their samples into [`Results`], from which
+/// The rounds of its polls run on threads, never on the event loop. They put their samples into [`Results`], from which
 /// [`crate::roles`] makes the page `/metrics`.
 pub trait Role: Send + Sync + 'static {
     /// Every metric family that the role can emit, in the order of the page.
@@ -51,7 +53,7 @@ pub trait Role: Send + Sync + 'static {
     }
 }
 
-/// One round of a poll, called on the poll's own thread with the time at which the round starts. It puts its samples into the
+/// One round of a poll, called on a thread with the time at which the round starts. It puts its samples into the
 /// role's [`Results`], and fails if the source as a whole could not be read.
 pub type Round = Box<dyn FnMut(Timestamp) -> Result<(), Failure> + Send>;
 
@@ -60,7 +62,8 @@ const DEADLINE: Duration = Duration::from_secs(10);
 /// Samples are dropped when they are older than this many intervals: one round may fail, and the next may be late.
 const INTERVALS: u32 = 3;
 
-/// Reads a source regularly, on a thread of its own so that a slow source does not delay the others.
+/// Reads a source regularly, on a thread of its own so that a slow source does not delay the others. The polls of items share a
+/// limited number of threads.
 ///
 /// All its timing is declared here: how often it runs, how long a round may take, and how long its samples are shown.
 pub struct Poll {
@@ -68,6 +71,8 @@ pub struct Poll {
     pub source: &'static str,
     /// Value of the label `item`: empty if its rounds read the whole source.
     pub(crate) item: String,
+    /// What the item hangs together with; without it, the item is a place of its own.
+    pub(crate) place: Option<String>,
     pub(crate) run: Round,
     pub(crate) trigger: Trigger,
     /// While a round runs longer than this, the source is `blocked` and no other round begins. When such a round ends, it
@@ -114,6 +119,7 @@ impl Poll {
         Poll {
             source,
             item: String::new(),
+            place: None,
             run: Box::new(run),
             trigger,
             deadline: DEADLINE,
@@ -127,6 +133,13 @@ impl Poll {
     #[must_use]
     pub fn item(self, item: impl Into<String>) -> Poll {
         Poll { item: item.into(), ..self }
+    }
+
+    /// Names the server or mount of the item, for people. Items take turns by place, so that one that does not answer leaves
+    /// threads for the others.
+    #[must_use]
+    pub fn place(self, place: impl Into<String>) -> Poll {
+        Poll { place: Some(place.into()), ..self }
     }
 
     /// Sets the deadline of a round; the default is 10 s.
@@ -190,6 +203,23 @@ impl Poll {
             results.declare(source, Some(*interval), self.deadline, lifetime);
         }
     }
+
+    /// The health of what it reads, to report to.
+    pub(crate) fn row(&self, results: &Results) -> SourceHandle {
+        let row = results.row(self.source, &self.item);
+        if !self.item.is_empty() {
+            row.read_every(self.interval());
+        }
+        row
+    }
+
+    /// Called after a round that began at `began`, which may have changed the interval. Each item has its own.
+    pub(crate) fn ended(&self, results: &Results, row: &SourceHandle, began: Timestamp) {
+        match self.interval() {
+            Some(interval) if !self.item.is_empty() => row.read_every(Some(interval)),
+            interval => results.ended(self.source, interval, began),
+        }
+    }
 }
 
 /// Starts the next round of a poll now instead of after its interval. Code that notices a change keeps a clone. Several nudges
@@ -201,6 +231,8 @@ pub struct Nudge(Arc<Signal>);
 struct Signal {
     given: Mutex<bool>,
     changed: Condvar,
+    /// The same for a poll that waits on the event loop.
+    wake: Notify,
 }
 
 impl Nudge {
@@ -208,6 +240,14 @@ impl Nudge {
     pub fn give(&self) {
         *lock(&self.0.given) = true;
         self.0.changed.notify_one();
+        self.0.wake.notify_one();
+    }
+
+    /// Waits for a nudge on the event loop.
+    pub(crate) async fn given(&self) {
+        while !self.wait(Duration::ZERO) {
+            self.0.wake.notified().await;
+        }
     }
 
     /// Waits for a nudge, at most `timeout`. Returns whether there was one since the last call. Blocks.

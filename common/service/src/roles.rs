@@ -1,9 +1,11 @@
-//! Runs the roles of a program: a thread for each poll, and the page `/metrics` with their samples.
+//! Runs the roles of a program: their polls, and the page `/metrics` with their samples.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use gjallarhorn_metrics::{Snapshot, encode};
+use tokio::runtime::Handle;
 
 use crate::clock::Timestamp;
 use crate::failure::{Failure, FailureKind};
@@ -14,8 +16,11 @@ use crate::results::Results;
 use crate::role::{Poll, Role, Trigger};
 use crate::worker::{Missed, Ticket, Worker};
 use background::Background;
+use workers::Workers;
 
 mod background;
+mod item;
+mod workers;
 
 /// The initial capacity of a page. Growing it copies it, which is expensive with musl.
 const PAGE_BYTES: usize = 64 * 1024;
@@ -26,6 +31,9 @@ pub struct Roles {
     health: Health,
     /// In the order of the page.
     running: Arc<Mutex<Vec<Arc<Running>>>>,
+    workers: Arc<Workers>,
+    /// The event loop on which the polls of items wait.
+    runtime: Option<Handle>,
 }
 
 /// A running role. When it is dropped, its polls end.
@@ -36,12 +44,14 @@ struct Running {
 }
 
 impl Roles {
-    /// Starts a thread for each poll, and the first round of every poll that runs in the background.
+    /// Starts the polls, and the first round of those that run in the background. The polls of items begin when the event loop
+    /// next gets its turn, so the threads that the program needs come first. Outside a runtime each has a thread of its own.
     ///
     /// # Errors
     /// `refused`: a thread cannot be started.
     pub fn start(roles: Vec<Arc<dyn Role>>, health: &Health) -> Result<Roles, Failure> {
-        let all = Roles { health: health.clone(), running: Arc::default() };
+        let (workers, runtime) = (Workers::new(), Handle::try_current().ok());
+        let all = Roles { health: health.clone(), running: Arc::default(), workers, runtime };
         for role in roles {
             all.put(role)?;
         }
@@ -54,19 +64,22 @@ impl Roles {
     /// `refused`: a thread cannot be started; the old role keeps running.
     pub fn put(&self, role: Arc<dyn Role>) -> Result<(), Failure> {
         let _ = self.health.role(role.name());
-        let new = Arc::new(Running::start(role)?);
+        let new = Arc::new(Running::start(role, self)?);
         let mut running = self.running();
         let known = running.iter_mut().find(|old| old.role.name() == new.role.name());
         let old = match known {
-            Some(known) => Some(std::mem::replace(known, new)),
+            Some(known) => Some(std::mem::replace(known, Arc::clone(&new))),
             None => {
-                running.push(new);
+                running.push(Arc::clone(&new));
                 None
             }
         };
         // Ending the old role may take a moment, so the lock is released first.
         drop(running);
-        drop(old);
+        if let Some(old) = old {
+            old.withdraw_items_not_in(&new);
+        }
+        self.workers.prune();
         Ok(())
     }
 
@@ -124,7 +137,9 @@ impl Roles {
         let mut page = String::with_capacity(PAGE_BYTES);
         for (role, begun) in running.iter().zip(begun) {
             let dropped = role.write(begun, budget, &mut page).await;
-            self.health.role(role.role.name()).dropped(dropped);
+            let row = self.health.role(role.role.name());
+            row.dropped(dropped.all);
+            row.left_out(dropped.over_limit);
         }
         self.health.write(Timestamp::now(), &mut page);
         page
@@ -137,18 +152,32 @@ impl Roles {
 }
 
 impl Running {
-    fn start(role: Arc<dyn Role>) -> Result<Running, Failure> {
+    fn start(role: Arc<dyn Role>, roles: &Roles) -> Result<Running, Failure> {
         let (results, polls) = (role.results().clone(), Arc::clone(&role).polls());
         // Before the first round, because a round may put samples of a source that another poll declares.
         polls.iter().for_each(|poll| poll.declare_in(&results));
         let mut running = Running { role, on_scrape: Vec::new(), background: Vec::new() };
-        for poll in polls {
-            match poll.trigger {
-                Trigger::Scrape => running.on_scrape.push(OnScrape::start(poll, &results)?),
-                Trigger::Interval(..) => running.background.push(Background::start(poll, &results)?),
+        // Items come last: they cannot fail to start, and so leave no trace of a role that does.
+        let (whole, items): (Vec<Poll>, Vec<Poll>) = polls.into_iter().partition(|poll| poll.item.is_empty());
+        for poll in whole.into_iter().chain(items) {
+            match (&poll.trigger, &roles.runtime) {
+                (Trigger::Scrape, _) => running.on_scrape.push(OnScrape::start(poll, &results)?),
+                (Trigger::Interval(..), Some(runtime)) if !poll.item.is_empty() => {
+                    running.background.push(Background::on_workers(poll, &results, &roles.workers, runtime));
+                }
+                (Trigger::Interval(..), _) => running.background.push(Background::on_thread(poll, &results)?),
             }
         }
         Ok(running)
+    }
+
+    /// Removes the health of the items that the role which replaces this one does not read.
+    fn withdraw_items_not_in(&self, new: &Running) {
+        let kept: BTreeSet<_> = new.background.iter().map(|poll| (poll.source, &poll.item)).collect();
+        let items = self.background.iter().filter(|poll| !poll.item.is_empty());
+        for poll in items.filter(|poll| !kept.contains(&(poll.source, &poll.item))) {
+            self.role.results().withdraw(poll.source, &poll.item);
+        }
     }
 
     /// Begins the rounds for a scrape.
@@ -156,8 +185,8 @@ impl Running {
         self.on_scrape.iter().map(OnScrape::begin).collect()
     }
 
-    /// Appends the role's metrics to the page. Returns the number of dropped samples.
-    async fn write(&self, begun: Vec<Begun>, budget: Duration, page: &mut String) -> usize {
+    /// Appends the role's metrics to the page.
+    async fn write(&self, begun: Vec<Begun>, budget: Duration, page: &mut String) -> Dropped {
         let mut late = Vec::new();
         for (poll, begun) in self.on_scrape.iter().zip(begun) {
             if !poll.ended(begun, budget).await {
@@ -168,12 +197,24 @@ impl Running {
     }
 }
 
-/// Appends the samples of a role to the page, except those of the sources in `without`. Returns the number of dropped samples.
-pub(crate) fn write(role: &dyn Role, now: Timestamp, without: &[&str], page: &mut String) -> usize {
+/// The samples of a role that are not on a page.
+pub(crate) struct Dropped {
+    /// Their number.
+    pub(crate) all: usize,
+    /// Those over a limit of series, by family.
+    over_limit: BTreeMap<&'static str, usize>,
+}
+
+/// Appends the samples of a role to the page, except those of the sources in `without`.
+pub(crate) fn write(role: &dyn Role, now: Timestamp, without: &[&str], page: &mut String) -> Dropped {
     let snapshots = role.results().current(now, without);
     let refused: usize = snapshots.iter().map(|snapshot| snapshot.dropped()).sum();
     let snapshots: Vec<&Snapshot> = snapshots.iter().map(AsRef::as_ref).collect();
-    refused + encode(role.table(), &snapshots, page)
+    let mut over_limit = BTreeMap::new();
+    for (family, count) in snapshots.iter().flat_map(|snapshot| snapshot.over_limit()) {
+        *over_limit.entry(family).or_default() += count;
+    }
+    Dropped { all: refused + encode(role.table(), &snapshots, page), over_limit }
 }
 
 /// A round that was begun for a scrape, or the reason why there is none.
@@ -229,5 +270,7 @@ impl OnScrape {
     }
 }
 
+#[cfg(test)]
+mod item_tests;
 #[cfg(test)]
 mod tests;

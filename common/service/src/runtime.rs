@@ -4,8 +4,8 @@ use std::future::Future;
 
 use crate::failure::{Failure, FailureKind};
 
-/// The number of DNS lookups at the same time.
-const LOOKUPS: usize = 4;
+/// The number of threads for `spawn_blocking`.
+const BLOCKING_THREADS: usize = 4;
 
 /// Runs `future` on a new single-threaded event loop. Does not wait for threads that hang when it ends; they end when `main`
 /// returns.
@@ -15,8 +15,8 @@ const LOOKUPS: usize = 4;
 pub fn block_on<T, E: From<Failure>>(future: impl Future<Output = Result<T, E>>) -> Result<T, E> {
     let runtime = tokio::runtime::Builder::new_current_thread()
         .enable_all()
-        // Only DNS lookups (`getaddrinfo`) use these threads. The limit keeps lookups that hang from accumulating.
-        .max_blocking_threads(LOOKUPS)
+        // The limit keeps calls that hang from accumulating.
+        .max_blocking_threads(BLOCKING_THREADS)
         .build()
         .map_err(|error| Failure::new(FailureKind::Refused, "start", "the event loop").because(error))?;
     let outcome = runtime.block_on(future);

@@ -37,11 +37,12 @@ impl<R: Role> Stage<R> {
         let mut outcomes = Vec::new();
         for poll in polls.iter_mut().filter(|poll| poll.source == source) {
             let (outcome, results) = ((poll.run)(now), self.role.results());
+            let row = poll.row(results);
             match &outcome {
-                Ok(()) => results.row(poll.source, &poll.item).succeeded(now, Duration::ZERO),
-                Err(failure) => results.row(poll.source, &poll.item).failed_with(failure, now, Duration::ZERO),
+                Ok(()) => row.succeeded(now, Duration::ZERO),
+                Err(failure) => row.failed_with(failure, now, Duration::ZERO),
             }
-            results.ended(poll.source, poll.interval(), now);
+            poll.ended(results, &row, now);
             outcomes.push(outcome);
         }
         if outcomes.is_empty() {
@@ -62,7 +63,7 @@ impl<R: Role> Stage<R> {
     pub fn page(&self, now: Timestamp) -> String {
         self.sources(true).into_iter().for_each(|source| drop(self.round(source, now)));
         let mut page = String::new();
-        let dropped = write(self.role.as_ref(), now, &[], &mut page);
+        let dropped = write(self.role.as_ref(), now, &[], &mut page).all;
         assert_eq!(dropped, 0, "samples were dropped from the page:\n{page}");
         page
     }

@@ -99,8 +99,8 @@ impl RoleManager {
 
     fn put(&mut self, role: Arc<dyn Role>) -> Result<(), Failure> {
         let name = role.name();
-        self.explanations.put(Arc::clone(&role));
-        self.roles.put(role)?;
+        self.roles.put(Arc::clone(&role))?;
+        self.explanations.put(role);
         if !self.running.contains(&name) {
             self.running.push(name);
         }

@@ -15,7 +15,7 @@ pub use crate::config::Config;
 use crate::explain;
 pub use crate::families::TABLE;
 use crate::role::{ECC, EXT4, House, NETWORK, UPS, WEBSITES};
-use crate::source::{filesystems, memory};
+use crate::source::{filesystems, memory, network};
 
 /// What the role monitors.
 pub const ABOUT: &str = "Disks with errors, ECC memory, power cuts, the internet connection and websites.";
@@ -87,15 +87,18 @@ impl Role for House {
         let mut polls = vec![kernel.also_reads(ECC, KERNEL_INTERVAL)];
         for ups in self.config.ups.clone() {
             let (house, name) = (Arc::clone(&self), ups.written.clone());
-            polls.push(Poll::every(interval, UPS, move |now| house.read_ups(&ups, now)).item(name).deadline(DEADLINE));
+            let server = format!("{}:{}", ups.host, ups.port);
+            let poll = Poll::every(interval, UPS, move |now| house.read_ups(&ups, now));
+            polls.push(poll.item(name).place(server).deadline(DEADLINE));
         }
         if let Some(network) = self.config.network.clone() {
             let house = Arc::clone(&self);
-            let probe = move |now| house.probe_network(&network, now);
-            polls.push(Poll::every(interval, NETWORK, probe).deadline(DEADLINE));
+            let count = network.internet.len() + network.dns.len();
+            polls.push(of_probes(Poll::every(interval, NETWORK, move |now| house.probe_network(&network, now)), count));
         }
         if !self.config.websites.is_empty() {
-            polls.push(Poll::every(interval, WEBSITES, move |now| self.probe_websites(now)).deadline(DEADLINE));
+            let count = self.config.websites.len();
+            polls.push(of_probes(Poll::every(interval, WEBSITES, move |now| self.probe_websites(now)), count));
         }
         polls
     }
@@ -103,6 +106,13 @@ impl Role for House {
     fn explain(&self, now: Timestamp) -> String {
         explain::text(self, now)
     }
+}
+
+/// Gives a poll the time for `count` probes of which none gets an answer. Its samples last until the next such round has ended.
+fn of_probes(poll: Poll, count: usize) -> Poll {
+    let turns = u32::try_from(count.div_ceil(network::AT_ONCE).max(1)).unwrap_or(u32::MAX);
+    let poll = poll.deadline(DEADLINE * turns);
+    if turns > 1 { poll.stale_after(2 * DEADLINE * turns) } else { poll }
 }
 
 /// The role has no child process.

@@ -12,7 +12,7 @@ use crate::source::filesystems::Filesystem;
 use crate::source::network::Probe;
 
 /// The largest number of series of one source.
-const SERIES_LIMIT: usize = 500;
+const SERIES_LIMIT: usize = 5000;
 
 /// The errors of file systems.
 #[must_use]

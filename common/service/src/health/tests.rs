@@ -1,5 +1,5 @@
 use super::*;
-use crate::families;
+use crate::{Failure, families};
 
 fn at(seconds: u64) -> Timestamp {
     Timestamp::at(Duration::from_secs(1_000_000 + seconds), Duration::from_secs(seconds))
@@ -12,9 +12,9 @@ fn page(health: &Health, now: u64) -> String {
 }
 
 #[test]
-fn the_states_are_ok_and_every_failure() {
+fn the_states_are_ok_every_failure_and_waiting() {
     assert_eq!(families::STATES[0], "ok");
-    assert_eq!(&families::STATES[1..], FailureKind::WORDS);
+    assert_eq!(families::STATES[1..], [FailureKind::WORDS, &[families::WAITING]].concat());
 }
 
 #[test]

@@ -1,54 +1,81 @@
 //! Polls that run in the background.
 //!
-//! Each has a thread of its own. When a source hangs, only the thread of its poll is stuck; all others and the page `/metrics`
-//! go on. No other thread waits for the round, so [`crate::health`] notices that it has exceeded its deadline when the health
-//! of the sources is next read.
+//! The poll of a whole source has a thread of its own; those of items share [`super::workers`]. When a source hangs, only the
+//! thread of its round is stuck; all others and the page `/metrics` go on. No other thread waits for the round, so
+//! [`crate::health`] notices that it has exceeded its deadline when the health of the sources is next read.
 
-use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
+use tokio::runtime::Handle;
 use tokio::sync::watch;
+use tokio::task::AbortHandle;
 
+use super::item::{Item, LONGEST_WAIT};
+use super::workers::Workers;
 use crate::clock::Timestamp;
 use crate::failure::{Failure, FailureKind};
 use crate::health::SourceHandle;
+use crate::lock;
 use crate::results::Results;
 use crate::role::{Nudge, Poll};
 
-/// A running poll. When it is dropped, its thread ends after the current round. A thread that is stuck in the kernel ends when
-/// that call returns.
+/// A round that fails after so long has waited for an answer, whatever its error says.
+const UNANSWERED: Duration = Duration::from_secs(5);
+
+/// A running poll. When it is dropped, no further round begins. A thread that is stuck in the kernel ends when that call returns.
 pub(super) struct Background {
+    pub(super) source: &'static str,
+    pub(super) item: String,
     begun: Timestamp,
     deadline: Duration,
     settled: watch::Receiver<bool>,
-    ended: Arc<AtomicBool>,
     nudge: Nudge,
+    /// Held by nothing else but a running round. `None` only while this is dropped.
+    rounds: Option<Arc<Mutex<Rounds>>>,
+    /// The task that begins the rounds of an item.
+    task: Option<AbortHandle>,
 }
 
 impl Background {
-    /// Starts the poll's thread, which begins its first round at once.
+    /// Starts the poll on a thread of its own, which begins its first round at once.
     ///
     /// # Errors
     /// `refused`: the thread cannot be started.
-    pub(super) fn start(poll: Poll, results: &Results) -> Result<Background, Failure> {
-        let (settle, settled) = watch::channel(false);
-        let ended = Arc::new(AtomicBool::new(false));
-        let started = Background {
-            begun: Timestamp::now(),
-            deadline: poll.deadline,
-            settled,
-            ended: Arc::clone(&ended),
-            nudge: poll.nudge.clone(),
+    pub(super) fn on_thread(poll: Poll, results: &Results) -> Result<Background, Failure> {
+        let (started, rounds) = Background::new(poll, results);
+        let (rounds, nudge) = (Arc::downgrade(&rounds), started.nudge.clone());
+        let run = move || {
+            while let Some(round) = rounds.upgrade().map(|rounds| lock(&rounds).run()) {
+                nudge.wait(round.pause);
+            }
         };
-        let _ = results.row(poll.source, &poll.item);
-        let thread = thread::Builder::new().name(poll.source.to_owned());
-        let outcomes = Outcomes { results: results.clone(), source: poll.source, item: poll.item.clone(), settle };
-        thread
-            .spawn(move || run(poll, &outcomes, &ended))
+        thread::Builder::new()
+            .name(started.source.to_owned())
+            .spawn(run)
             .map_err(|error| Failure::new(FailureKind::Refused, "start", "the thread of a poll").because(error))?;
         Ok(started)
+    }
+
+    /// Starts the poll of an item, whose first round begins as soon as it has a worker.
+    pub(super) fn on_workers(poll: Poll, results: &Results, workers: &Arc<Workers>, runtime: &Handle) -> Background {
+        let (source, row) = (poll.source, poll.row(results));
+        let place = poll.place.clone().unwrap_or_else(|| poll.item.clone());
+        let queue = workers.queue(&format!("{}\n{source}\n{}", results.role(), poll.item), &place);
+        let (mut started, rounds) = Background::new(poll, results);
+        let (rounds, nudge) = (Arc::downgrade(&rounds), started.nudge.clone());
+        let item = Item { rounds, source, place, row, queue, nudge, longest_wait: started.deadline.min(LONGEST_WAIT) };
+        started.task = Some(runtime.spawn(item.run()).abort_handle());
+        started
+    }
+
+    fn new(poll: Poll, results: &Results) -> (Background, Arc<Mutex<Rounds>>) {
+        let (settle, settled) = watch::channel(false);
+        let (source, item, deadline, nudge) = (poll.source, poll.item.clone(), poll.deadline, poll.nudge.clone());
+        let rounds = Arc::new(Mutex::new(Rounds { row: poll.row(results), poll, results: results.clone(), settle }));
+        let (begun, kept) = (Timestamp::now(), Some(Arc::clone(&rounds)));
+        (Background { source, item, begun, deadline, settled, nudge, rounds: kept, task: None }, rounds)
     }
 
     /// Whether the first round has ended or exceeded its deadline. A source that hangs does not delay the start.
@@ -69,61 +96,63 @@ impl Background {
 
 impl Drop for Background {
     fn drop(&mut self) {
-        self.ended.store(true, Ordering::Release);
+        self.task.iter().for_each(AbortHandle::abort);
+        // Before the nudge, so that the thread finds its poll gone.
+        self.rounds = None;
         self.nudge.give();
     }
 }
 
-/// The loop of a poll's thread.
-fn run(mut poll: Poll, outcomes: &Outcomes, ended: &AtomicBool) {
-    while !ended.load(Ordering::Acquire) {
-        let started = Timestamp::now();
-        let row = outcomes.row();
-        row.began(started, poll.deadline);
-        let outcome = (poll.run)(started);
-        report(&row, &outcome, started, poll.deadline);
-        outcomes.results.ended(poll.source, poll.interval(), started);
-        outcomes.settle();
-        let interval = poll.interval().unwrap_or_default();
-        poll.nudge.wait(interval.saturating_sub(started.elapsed()));
-    }
-}
-
-fn report(row: &SourceHandle, outcome: &Result<(), Failure>, started: Timestamp, deadline: Duration) {
-    let took = started.elapsed();
-    match outcome {
-        // Data that came after the deadline counts as a timeout.
-        _ if took > deadline => row.failed(FailureKind::Timeout, started, took),
-        Ok(()) => row.succeeded(started, took),
-        Err(failure) => row.failed_with(failure, started, took),
-    }
-}
-
-/// What the thread of a poll needs to report its rounds.
-struct Outcomes {
+/// A poll, and where its rounds are reported.
+pub(super) struct Rounds {
+    poll: Poll,
     results: Results,
-    source: &'static str,
-    item: String,
+    row: SourceHandle,
     settle: watch::Sender<bool>,
 }
 
-impl Outcomes {
-    /// The row of what the poll reads in the table of sources.
-    fn row(&self) -> SourceHandle {
-        self.results.row(self.source, &self.item)
-    }
+/// A round that has ended.
+pub(super) struct Ended {
+    /// The time until the next one.
+    pub(super) pause: Duration,
+    /// Whether it has waited for its source in vain.
+    pub(super) is_unanswered: bool,
+}
 
-    fn settle(&self) {
-        self.settle.send_if_modified(|settled| !std::mem::replace(settled, true));
+impl Rounds {
+    /// Runs one round and reports it. Blocks.
+    pub(super) fn run(&mut self) -> Ended {
+        let Rounds { poll, results, row, settle } = self;
+        let _last = Last { row, settle };
+        let started = Timestamp::now();
+        row.began(started, poll.deadline);
+        let outcome = (poll.run)(started);
+        let took = started.elapsed();
+        match &outcome {
+            // Data that came after the deadline counts as a timeout.
+            _ if took > poll.deadline => row.failed(FailureKind::Timeout, started, took),
+            Ok(()) => row.succeeded(started, took),
+            Err(failure) => row.failed_with(failure, started, took),
+        }
+        poll.ended(results, row, started);
+        Ended {
+            pause: poll.interval().unwrap_or_default().saturating_sub(took),
+            is_unanswered: outcome.is_err_and(|failure| failure.kind == FailureKind::Timeout || took > UNANSWERED),
+        }
     }
 }
 
-impl Drop for Outcomes {
-    /// The thread ends. If a round panicked, its source is reported as `lost`.
+/// What is done at the end of a round, also of one that panics: its source is then reported as `lost`.
+struct Last<'a> {
+    row: &'a SourceHandle,
+    settle: &'a watch::Sender<bool>,
+}
+
+impl Drop for Last<'_> {
     fn drop(&mut self) {
         if thread::panicking() {
-            self.row().failed(FailureKind::Lost, Timestamp::now(), Duration::ZERO);
-            self.settle();
+            self.row.failed(FailureKind::Lost, Timestamp::now(), Duration::ZERO);
         }
+        self.settle.send_if_modified(|settled| !std::mem::replace(settled, true));
     }
 }

@@ -1,12 +1,14 @@
 //! Probes the way to the internet: the router, addresses outside, and DNS servers.
 
+use std::collections::BTreeMap;
 use std::io;
 use std::net::{IpAddr, SocketAddr};
+use std::sync::Mutex;
 use std::thread;
 use std::time::Duration;
 
 use gjallarhorn_host::root::{Root, absent_is};
-use gjallarhorn_service::{Failure, FailureKind};
+use gjallarhorn_service::{Failure, FailureKind, lock};
 
 use super::dns;
 use super::ping::{Way, reach};
@@ -14,6 +16,8 @@ use crate::config::Network;
 use crate::labels::Layer;
 use crate::parse::{resolvers, routes};
 
+/// How many probes of one poll run at the same time.
+pub const AT_ONCE: usize = 8;
 /// How long an answer may take.
 const TIMEOUT: Duration = Duration::from_secs(3);
 /// Ports that routers use, if they cannot be pinged.
@@ -68,20 +72,51 @@ pub fn probe(layer: Layer, address: IpAddr, network: &Network) -> Probe {
     Probe { layer, target: address.to_string(), how, outcome, expiry: None }
 }
 
-/// Calls `probe` for all targets at the same time, so that one without an answer does not delay the others.
+/// Calls `probe` for [`AT_ONCE`] targets at the same time, so that one without an answer does not delay the others; for fewer if the
+/// system gives no more threads. The probes are in the order of the targets.
 ///
 /// # Errors
-/// A thread cannot be started.
+/// `lost`: a probe has panicked.
 pub fn all<T: Sync>(targets: &[T], probe: impl Fn(&T) -> Probe + Sync) -> Result<Vec<Probe>, Failure> {
-    let failure = |kind| Failure::new(kind, "start", "the thread of a probe");
-    let probe = &probe;
+    let (waiting, probes) = (Mutex::new(targets.iter().enumerate()), Mutex::new(BTreeMap::new()));
+    let next = || lock(&waiting).next();
+    let work = || {
+        while let Some((index, target)) = next() {
+            let found = probe(target);
+            lock(&probes).insert(index, found);
+        }
+    };
     thread::scope(|scope| {
-        let start = |target| thread::Builder::new().spawn_scoped(scope, move || probe(target));
-        let running: Vec<_> = targets.iter().map(start).collect();
-        let join = |thread: io::Result<thread::ScopedJoinHandle<'_, Probe>>| match thread {
-            Ok(thread) => thread.join().map_err(|_| failure(FailureKind::Lost)),
-            Err(error) => Err(failure(FailureKind::Refused).because(error)),
+        let start = |_| thread::Builder::new().name("probe".to_owned()).spawn_scoped(scope, work).ok();
+        let helpers: Vec<_> = (1..targets.len().min(AT_ONCE)).map_while(start).collect();
+        work();
+        let lost = |_| Failure::new(FailureKind::Lost, "wait for", "the thread of a probe");
+        helpers.into_iter().try_for_each(|helper| helper.join().map_err(lost))
+    })?;
+    Ok(std::mem::take(&mut *lock(&probes)).into_values().collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::HashSet;
+    use std::sync::Barrier;
+
+    use super::*;
+
+    #[test]
+    fn a_hundred_targets_share_eight_threads_and_keep_their_order() {
+        let (together, threads) = (Barrier::new(AT_ONCE), Mutex::new(HashSet::new()));
+        let probe = |number: &usize| {
+            lock(&threads).insert(thread::current().id());
+            if *number < AT_ONCE {
+                together.wait();
+            }
+            let outcome = Ok(Duration::ZERO);
+            Probe { layer: Layer::Web, target: number.to_string(), how: "HTTP", outcome, expiry: None }
         };
-        running.into_iter().map(join).collect()
-    })
+        let targets: Vec<usize> = (0..100).collect();
+        let probed: Vec<usize> =
+            all(&targets, probe).unwrap().iter().map(|probe| probe.target.parse().unwrap()).collect();
+        assert_eq!((probed, lock(&threads).len()), (targets, 8));
+    }
 }

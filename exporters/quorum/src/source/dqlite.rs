@@ -106,10 +106,6 @@ pub struct Counters {
 
 /// More members than a cluster has. Further addresses are ignored.
 const MAX_PEERS: usize = 100;
-/// Threads that resolve host names.
-const LOOKUP_THREADS: usize = 4;
-/// How long such a thread waits for more work.
-const IDLE: Duration = Duration::from_secs(1);
 
 /// The peers of a cluster, and the open connections to them.
 #[derive(Debug)]
@@ -129,14 +125,10 @@ impl DqliteClient {
     /// # Errors
     /// The async runtime cannot be created.
     pub fn new(timeouts: Timeouts, resolver: Resolver, seed: u64) -> Result<DqliteClient, Failure> {
-        let runtime = Builder::new_current_thread()
-            .enable_io()
-            .enable_time()
-            .max_blocking_threads(LOOKUP_THREADS)
-            .thread_keep_alive(IDLE)
-            .thread_name("quorum-lookup")
-            .build()
-            .map_err(|error| Failure::new(FailureKind::of_io(&error), "start", "the dqlite client").because(error))?;
+        let runtime =
+            Builder::new_current_thread().enable_io().enable_time().build().map_err(|error| {
+                Failure::new(FailureKind::of_io(&error), "start", "the dqlite client").because(error)
+            })?;
         Ok(DqliteClient { timeouts, resolver, seed, peers: BTreeMap::new(), runtime: Some(runtime) })
     }
 
@@ -190,7 +182,7 @@ impl DqliteClient {
 }
 
 impl Drop for DqliteClient {
-    /// Does not wait for a DNS lookup that hangs.
+    /// Does not block: it may be dropped on an event loop.
     fn drop(&mut self) {
         if let Some(runtime) = self.runtime.take() {
             runtime.shutdown_background();

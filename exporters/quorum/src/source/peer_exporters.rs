@@ -136,7 +136,7 @@ impl PeerExporters {
         let credentials = config.credentials_file.as_ref().map(|file| file.read_private(&environment)).transpose()?;
         let basic = |pair: Secret| Secret::new(format!("Basic {}", BASE64_STANDARD.encode(pair.reveal())));
         let client = Client::new(settings).map_err(|error| refused().because(error))?;
-        let runtime = Builder::new_current_thread().enable_all().max_blocking_threads(4).build();
+        let runtime = Builder::new_current_thread().enable_all().build();
         let runtime = runtime.map_err(|error| refused().because(error))?;
         Ok(PeerExporters { timeout, client, authorization: credentials.map(basic), runtime })
     }

@@ -63,7 +63,7 @@ impl Users {
             let hash = hashes.get(&name);
             bcrypt::verify(password, hash.map_or(UNKNOWN, String::as_str)).unwrap_or(false) && hash.is_some()
         };
-        let is_valid = tokio::task::spawn_blocking(check).await.unwrap_or(false);
+        let is_valid = on_thread(check).await;
         if is_valid {
             let mut valid = lock(&self.valid);
             if valid.len() >= MAX_REMEMBERED {
@@ -72,6 +72,15 @@ impl Users {
             valid.insert(known);
         }
         is_valid
+    }
+}
+
+/// Checks a password beside the event loop, or on it if the system gives no thread: Prometheus must still get in.
+async fn on_thread(check: impl FnOnce() -> bool + Clone + Send + 'static) -> bool {
+    let ((end, ended), beside) = (tokio::sync::oneshot::channel(), check.clone());
+    match std::thread::Builder::new().name("password".to_owned()).spawn(move || end.send(beside())) {
+        Ok(_) => ended.await.unwrap_or(false),
+        Err(_) => check(),
     }
 }
 

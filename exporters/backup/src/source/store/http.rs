@@ -1,5 +1,6 @@
 //! The HTTP client of the stores. It can send GET requests only.
 
+use std::cell::Cell;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -17,18 +18,22 @@ const BODY_LIMIT: usize = 8 * 1024 * 1024;
 /// The maximum size of `ca_file`.
 const CA_LIMIT: usize = 256 * 1024;
 
-/// A client for one server. It keeps its connection open between requests.
+thread_local! {
+    /// The client of the last request, with its `ca_file`. It takes several open files, too many to keep for each of hundreds of
+    /// targets, and is closed when the thread of a reading ends. A TLS error closes it too, because `ca_file` may have changed.
+    static OPEN: Cell<Option<(Option<PathBuf>, Runtime, Client)>> = const { Cell::new(None) };
+}
+
+/// A client for one server. It keeps its connection open between the requests of a reading.
 #[derive(Debug)]
 pub(crate) struct Http {
     ca_file: Option<PathBuf>,
-    /// Created by the first request, and again after a TLS error, because `ca_file` may have changed.
-    client: Option<(Runtime, Client)>,
 }
 
 impl Http {
     /// A client that trusts the certificates in `ca_file` besides the public ones. The file is not read yet.
     pub(crate) fn new(ca_file: Option<PathBuf>) -> Http {
-        Http { ca_file, client: None }
+        Http { ca_file }
     }
 
     /// Sends a GET request and returns the response, whatever its status. `failed` creates the failure of a given kind.
@@ -39,14 +44,14 @@ impl Http {
         headers: &[(&str, &str)],
         failed: impl Fn(FailureKind) -> Failure,
     ) -> Result<Response, Failure> {
-        let (runtime, client) = match self.client.take() {
-            Some(open) => open,
-            None => self.open()?,
+        let (runtime, client) = match OPEN.take() {
+            Some((ca_file, runtime, client)) if ca_file == self.ca_file => (runtime, client),
+            _ => self.open()?,
         };
         let response = request(url, headers).and_then(|request| runtime.block_on(client.send(request)));
         match &response {
             Err(error) if error.kind == ErrorKind::Tls => {}
-            _ => self.client = Some((runtime, client)),
+            _ => OPEN.set(Some((self.ca_file.clone(), runtime, client))),
         }
         response.map_err(|error| failed(kind(&error)).because(advice(&error)))
     }
@@ -65,7 +70,7 @@ impl Http {
             let file = self.ca_file.as_deref().unwrap_or("".as_ref()).display().to_string();
             Failure::new(FailureKind::Malformed, "use the certificates in", file).because(error)
         })?;
-        let runtime = Builder::new_current_thread().enable_all().max_blocking_threads(1).build();
+        let runtime = Builder::new_current_thread().enable_all().build();
         let runtime =
             runtime.map_err(|error| Failure::new(FailureKind::Refused, "start", "HTTP client").because(error))?;
         Ok((runtime, client))

@@ -118,6 +118,9 @@ impl fmt::Debug for Resolver {
     }
 }
 
+/// The threads that resolve host names.
+static LOOKUPS: gjallarhorn_client::Blocking = gjallarhorn_client::Blocking::new("quorum-lookup", 4);
+
 /// The lookup of one peer, if it has not finished yet.
 #[derive(Debug, Default)]
 pub(super) struct Lookup(Option<JoinHandle<io::Result<Vec<SocketAddr>>>>);
@@ -135,7 +138,7 @@ impl Lookup {
         }
         let mut running = self.0.take().unwrap_or_else(|| {
             let (resolver, address) = (resolver.clone(), address.to_owned());
-            tokio::task::spawn_blocking(move || (resolver.0)(&address))
+            tokio::spawn(async { LOOKUPS.run(move || (resolver.0)(&address)).await.flatten() })
         });
         let Ok(found) = timeout(limit, &mut running).await else {
             self.0 = Some(running);
