@@ -178,6 +178,11 @@ impl Health {
         reports.collect()
     }
 
+    /// The families of which a role had series over its limit on the last page, and how many.
+    pub(crate) fn left_out(&self, role: &str) -> BTreeMap<&'static str, usize> {
+        self.lock().roles.get(role).map(|row| row.left_out.clone()).unwrap_or_default()
+    }
+
     /// Marks a source as blocked if an attempt to read it has exceeded its deadline. No thread waits for such an attempt, so
     /// this is checked each time the table is read.
     fn mark_overdue(&self, now: Timestamp) {

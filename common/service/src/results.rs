@@ -166,6 +166,12 @@ impl Results {
         self.health.sources(now).into_iter().filter(|row| row.role == self.role).collect()
     }
 
+    /// The families with series that were over the limit on the last page, and how many, for `explain`.
+    #[must_use]
+    pub fn left_out(&self) -> BTreeMap<&'static str, usize> {
+        self.health.left_out(self.role)
+    }
+
     /// The samples that are not too old at `now`, except those of the sources in `without`.
     pub(crate) fn current(&self, now: Timestamp, without: &[&str]) -> Vec<Arc<Snapshot>> {
         let sources = lock(&self.sources);

@@ -149,7 +149,7 @@ impl StateFile {
     /// [`set_read_only`].
     ///
     /// # Errors
-    /// The file cannot be written; the old one is then unchanged.
+    /// The file cannot be written, or would be too large to be loaded; the old one is then unchanged.
     pub fn store<T: Serialize>(&self, state: &T) -> Result<(), Failure> {
         if is_read_only() {
             return Ok(());
@@ -158,7 +158,22 @@ impl StateFile {
         let text = yaml_serde::to_string(&envelope).map_err(|error| {
             Failure::new(FailureKind::Malformed, "store", self.path.display().to_string()).because(error)
         })?;
+        if text.len() > LIMIT_BYTES {
+            let failure = Failure::new(FailureKind::Oversized, "store", self.path.display().to_string());
+            return Err(failure.because(format!("more than {LIMIT_BYTES} bytes")));
+        }
         self.replace(text.as_bytes()).map_err(|error| Failure::io("store", &self.path, error))
+    }
+
+    /// Deletes the file. Does nothing after [`set_read_only`].
+    ///
+    /// # Errors
+    /// It does not exist, or cannot be deleted.
+    pub fn remove(&self) -> Result<(), Failure> {
+        if is_read_only() {
+            return Ok(());
+        }
+        fs::remove_file(&self.path).map_err(|error| Failure::io("delete", &self.path, error))
     }
 
     fn replace(&self, bytes: &[u8]) -> io::Result<()> {
@@ -244,6 +259,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let file = file(&folder, 1);
         file.store(&1).unwrap();
+        assert_eq!(file.store(&"x".repeat(LIMIT_BYTES)).unwrap_err().kind, FailureKind::Oversized);
         // A folder where the new file would go: fails for root too.
         std::fs::create_dir(file.beside("new")).unwrap();
         assert_eq!(file.store(&2).unwrap_err().doing, "store");

@@ -17,7 +17,7 @@ use crate::coverage::Coverage;
 use crate::explain;
 pub use crate::families::TABLE;
 use crate::pings::Pings;
-use crate::role::{Backup, TARGETS};
+use crate::role::{Backup, MOST_TARGETS, TARGETS};
 
 /// What the role monitors.
 pub const ABOUT: &str = "Whether every backup was made when it was due, and holds what it usually does.";
@@ -38,14 +38,18 @@ const DEADLINE: Duration = Duration::from_secs(300);
 /// The targets of the configuration, in words.
 ///
 /// # Errors
-/// `absent` if there are none: nobody can guess which backups a house relies on.
+/// `absent` if there are none: nobody can guess which backups a house relies on. `oversized` if there are too many.
 pub fn look(config: &Config, _root: &Path) -> Result<String, Failure> {
     let names: Vec<&str> = config.targets.keys().map(String::as_str).collect();
     match names.len() {
         0 if config.coverage.is_some() => Ok("no target, and the key `coverage`".to_owned()),
         0 => Err(Failure::new(FailureKind::Absent, "find", "a target in the section `backup:` of the configuration")),
         1 => Ok(format!("1 target: {}", names.concat())),
-        count => Ok(format!("{count} targets: {}", names.join(", "))),
+        count @ ..=MOST_TARGETS => Ok(format!("{count} targets: {}", names.join(", "))),
+        count => Err(Failure::new(FailureKind::Oversized, "watch", format!("{count} targets")).because(format!(
+            "one exporter watches at most {MOST_TARGETS}. Give these to a second one: {}",
+            names[MOST_TARGETS..].join(", ")
+        ))),
     }
 }
 
@@ -69,7 +73,9 @@ impl Role for Backup {
     fn polls(self: Arc<Self>) -> Vec<Poll> {
         let backup = Arc::clone(&self);
         let page = Poll::on_scrape(TARGETS, move |now| {
-            backup.results.put(TARGETS, "", now, backup.page(now));
+            let [samples, left_out] = backup.page(now);
+            backup.results.put(TARGETS, "", now, samples);
+            backup.results.put(TARGETS, "left out", now, left_out);
             backup.coverage.iter().for_each(|coverage| coverage.show(TARGETS, now));
             Ok(())
         });
@@ -84,7 +90,7 @@ impl Role for Backup {
                 outcome
             };
             let poll = Poll::every(target.interval, target.kind, read).item(&target.name).deadline(DEADLINE);
-            Some(poll.paced_by(&pace).nudged_by(&target.nudge))
+            Some(poll.place(&target.place).paced_by(&pace).nudged_by(&target.nudge))
         });
         let lists = self.coverage.iter().flat_map(Coverage::polls);
         std::iter::once(page).chain(targets).chain(lists).chain(self.pings.iter().map(Pings::poll)).collect()

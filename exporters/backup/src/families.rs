@@ -7,6 +7,7 @@ use gjallarhorn_metrics::families;
 
 use crate::model::coverage::{DataType, Location, Reason, State};
 use crate::model::{Outcome, PartState, Place};
+use crate::observe::Class;
 use crate::source::{KINDS, Method};
 
 families! {
@@ -91,6 +92,11 @@ families! {
     pub ASSET_NEEDED_OFFSITE = gauge "backup_asset_needed_offsite_copies" None [asset];
     /// 1 if a part of the source could not be read: then the newest backup may be missing here.
     pub INCOMPLETE = gauge "backup_source_incomplete" None [target];
+    /// Targets of the configuration that are not watched, because there are more than 1,000. They have no other series.
+    pub LEFT_OUT_TARGETS = gauge "backup_left_out_targets" None [];
+    /// Items of the target whose series are not on the page, because all targets together have more than 30,000. Details are left
+    /// out first, then what the essential alerts read, and deadlines last. No series if there are none.
+    pub LEFT_OUT_ITEMS = gauge "backup_left_out_items" None [target, what: Class::WORDS];
 
     /// 1 for each PersistentVolumeClaim and each ZFS dataset with data: whether it has a copy on other disks, and why not. `target` is
     /// that of its newest copy, or the one that leaves it out.

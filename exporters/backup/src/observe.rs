@@ -1,10 +1,12 @@
 //! Pure: from what is known of a target to its samples.
 
-use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
+use std::collections::BTreeMap;
+
+use gjallarhorn_metrics::{Snapshot, SnapshotBuilder, label_values};
 use jiff::Timestamp;
 
 use crate::families as family;
-use crate::model::{Assets, Ended, Needed, Place, Record, Status, asset};
+use crate::model::{Assets, Ended, Needed, Outcome, Place, Record, Status, asset};
 use crate::source::Method;
 use crate::state::{ItemState, TargetState};
 
@@ -20,11 +22,98 @@ pub(crate) struct Shown<'a> {
 }
 
 /// At most so many series of all targets together.
-const SERIES_LIMIT: usize = 20_000;
+pub(crate) const SERIES_LIMIT: usize = 30_000;
 
-/// The samples of all targets and assets.
-pub(crate) fn samples<'a>(targets: impl Iterator<Item = Shown<'a>>, assets: &Assets, needed: Needed) -> Snapshot {
+label_values! {
+    /// The series of an item by how much they are needed. Those of the last class are left out first.
+    pub enum Class {
+        /// What tells that a backup is overdue.
+        Deadlines = "deadlines",
+        /// What the other essential alerts read.
+        Alerts = "alerts",
+        /// The rest.
+        Details = "details",
+    }
+}
+
+/// The number of items whose series did not fit, by target and [`Class`].
+pub(crate) type LeftOut = BTreeMap<(String, &'static str), usize>;
+
+/// An item of a target.
+type Row<'a> = (&'a Shown<'a>, &'a str, &'a Record);
+
+/// The samples of all targets and assets, and what did not fit.
+pub(crate) fn samples(targets: &[Shown<'_>], assets: &Assets, needed: Needed) -> (Snapshot, LeftOut) {
     let mut out = Snapshot::builder(SERIES_LIMIT);
+    for target in targets {
+        out.push(&family::TARGET_INFO, [target.name, target.kind, target.method.word(), target.location], 1_u64);
+    }
+    let (rows, mut left_out) = (in_turns(targets), LeftOut::new());
+    for class in Class::ALL {
+        match class {
+            Class::Deadlines => {}
+            Class::Alerts => targets.iter().for_each(|target| stores(target, &mut out)),
+            Class::Details => {
+                copies(assets, needed, &mut out);
+                targets.iter().for_each(|target| whole(target, &mut out));
+            }
+        }
+        for row in &rows {
+            if !class.push(*row, &mut out) {
+                *left_out.entry((row.0.name.to_owned(), class.word())).or_default() += 1;
+            }
+        }
+    }
+    (out.finish(), left_out)
+}
+
+/// The samples that say what is missing. They are apart, so that there is always room for them.
+pub(crate) fn left_out(targets: usize, items: &LeftOut) -> Snapshot {
+    let mut out = Snapshot::builder(items.len() + 1);
+    out.push(&family::LEFT_OUT_TARGETS, [], targets);
+    for ((target, class), count) in items {
+        out.push(&family::LEFT_OUT_ITEMS, [target, class], *count);
+    }
+    out.finish()
+}
+
+/// All items in the order in which they get room: first the one of each target that is due next, then the second of each.
+fn in_turns<'a>(targets: &'a [Shown<'a>]) -> Vec<Row<'a>> {
+    let mut rows = Vec::new();
+    for target in targets {
+        let mut records: Vec<_> = target.state.records.iter().collect();
+        records.sort_by_key(|(_, record)| (record.ended.is_some(), record.deadline));
+        rows.extend(records.into_iter().map(|(item, record)| (target, item.as_str(), record)).enumerate());
+    }
+    rows.sort_by_key(|(turn, _)| *turn);
+    rows.into_iter().map(|(_, row)| row).collect()
+}
+
+impl Class {
+    /// Adds the samples of an item that are in this class, and returns whether all of them fit. Rules compare the series of a
+    /// class with each other, so there has to be room for as many as an item can have, not counting its parts.
+    fn push(self, (target, item, record): Row<'_>, out: &mut SnapshotBuilder) -> bool {
+        let (at, state) = ([target.name, item], target.state.items.get(item));
+        let current = state.filter(|_| target.is_current);
+        match (self, record.ended) {
+            (Class::Deadlines, None) => out.together(2, |out| deadline(at, record, out)),
+            (Class::Alerts, None) => out.together(8 + Outcome::ALL.len(), |out| {
+                state.iter().for_each(|state| newest(at, &state.status, out));
+                out.push_some(&family::PAUSED, at, current.map(|state| state.paused));
+                remembered(at, record, out);
+            }),
+            (Class::Details, None) => out.together(16, |out| {
+                out.push_some(&family::LAST_SUCCESS_START, at, record.last_success_start);
+                state.iter().for_each(|state| details(at, &state.status, out));
+                current.iter().for_each(|state| present(at, state, out));
+            }),
+            (Class::Alerts, Some(why)) => out.together(1, |out| ended(at, record, why, out)),
+            (_, Some(_)) => true,
+        }
+    }
+}
+
+fn copies(assets: &Assets, needed: Needed, out: &mut SnapshotBuilder) {
     for (name, copies) in assets {
         for place in Place::ALL {
             out.push(&family::ASSET_FRESH, [name, place.word()], asset::fresh(copies, *place));
@@ -32,41 +121,30 @@ pub(crate) fn samples<'a>(targets: impl Iterator<Item = Shown<'a>>, assets: &Ass
         out.push(&family::ASSET_NEEDED, [name], needed.copies);
         out.push(&family::ASSET_NEEDED_OFFSITE, [name], needed.offsite);
     }
-    for target in targets {
-        out.push(&family::TARGET_INFO, [target.name, target.kind, target.method.word(), target.location], 1_u64);
-        for (item, record) in target.state.watched() {
-            remembered([target.name, item], record, &mut out);
-        }
-        for (item, record, why) in target.state.ended() {
-            ended([target.name, item], record, why, &mut out);
-        }
-        for (item, state) in &target.state.items {
-            let at = [target.name, item.as_str()];
-            status(at, &state.status, &mut out);
-            if target.is_current {
-                present(at, state, &mut out);
-            }
-        }
-        if target.is_current {
-            out.push_some(&family::UNREADABLE, [target.name], target.state.unreadable);
-            out.push_some(&family::STALE_LOCKS, [target.name], target.state.stale_locks);
-            out.push_some(&family::FREE, [target.name], target.state.free_bytes);
-            for (store, usable) in &target.state.stores {
-                out.push(&family::STORE_AVAILABLE, [target.name, store], usable.is_ok());
-            }
-            out.push(&family::INCOMPLETE, [target.name], target.state.incomplete.is_some());
-        }
+}
+
+fn stores(target: &Shown<'_>, out: &mut SnapshotBuilder) {
+    for (store, usable) in target.state.stores.iter().filter(|_| target.is_current) {
+        out.push(&family::STORE_AVAILABLE, [target.name, store], usable.is_ok());
     }
-    out.finish()
+}
+
+fn whole(target: &Shown<'_>, out: &mut SnapshotBuilder) {
+    if target.is_current {
+        out.push_some(&family::UNREADABLE, [target.name], target.state.unreadable);
+        out.push_some(&family::STALE_LOCKS, [target.name], target.state.stale_locks);
+        out.push_some(&family::FREE, [target.name], target.state.free_bytes);
+        out.push(&family::INCOMPLETE, [target.name], target.state.incomplete.is_some());
+    }
+}
+
+fn deadline(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
+    out.push(&family::LAST_SUCCESS, at, record.last_success.unwrap_or(0));
+    out.push_some(&family::DEADLINE, at, record.is_expected().then_some(record.deadline));
 }
 
 fn remembered(at: [&str; 2], record: &Record, out: &mut SnapshotBuilder) {
-    out.push(&family::LAST_SUCCESS, at, record.last_success.unwrap_or(0));
-    out.push_some(&family::LAST_SUCCESS_START, at, record.last_success_start);
-    if record.is_expected() {
-        out.push(&family::DEADLINE, at, record.deadline);
-        out.push(&family::INTERVAL, at, record.interval);
-    }
+    out.push_some(&family::INTERVAL, at, record.is_expected().then_some(record.interval));
     out.push(&family::FIRST_SEEN, at, record.first_seen);
     out.push(&family::LOST, at, record.lost);
     for (part, _, state) in record.parts.states().filter(|_| record.is_expected()) {
@@ -83,17 +161,21 @@ fn ended(at @ [target, item]: [&str; 2], record: &Record, why: Ended, out: &mut 
     }
 }
 
-fn status(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
-    out.push_some(&family::SNAPSHOTS, at, status.count);
-    out.push_some(&family::OLDEST, at, status.oldest.map(seconds));
+fn newest(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
     out.push_some(&family::USUAL_SIZE, at, status.usual.size);
     out.push_some(&family::USUAL_FILES, at, status.usual.files);
-    out.push_some(&family::USUAL_DURATION, at, status.usual.duration);
     let Some(last) = &status.last else { return };
-    out.push(&family::LAST_ATTEMPT, at, seconds(last.finished));
     out.push_states(&family::LAST_RESULT, [at[0], at[1], ""], last.outcome.word());
     out.push_some(&family::LAST_SIZE, at, last.size);
     out.push_some(&family::LAST_FILES, at, last.files);
+}
+
+fn details(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
+    out.push_some(&family::SNAPSHOTS, at, status.count);
+    out.push_some(&family::OLDEST, at, status.oldest.map(seconds));
+    out.push_some(&family::USUAL_DURATION, at, status.usual.duration);
+    let Some(last) = &status.last else { return };
+    out.push(&family::LAST_ATTEMPT, at, seconds(last.finished));
     out.push_some(&family::LAST_ADDED, at, last.added);
     out.push_some(&family::LAST_ERRORS, at, last.errors);
     out.push_some(
@@ -104,7 +186,6 @@ fn status(at: [&str; 2], status: &Status, out: &mut SnapshotBuilder) {
 }
 
 fn present(at: [&str; 2], state: &ItemState, out: &mut SnapshotBuilder) {
-    out.push(&family::PAUSED, at, state.paused);
     out.push_some(&family::BEHIND, at, state.behind);
     out.push_some(&family::RUNNING_SINCE, at, state.running_since.map(seconds));
     out.push_some(&family::RUN_DEADLINE, at, state.run_deadline.map(seconds));

@@ -3,27 +3,27 @@
 //! Each target is read by a poll of its own, so that a NAS that does not answer delays only its own backups. What was read is
 //! kept in memory, and the page is made of it at each scrape: when a backup was made stays true while its source is away.
 
-use std::collections::BTreeMap;
 use std::path::Path;
-use std::sync::{Arc, Mutex};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, Once};
 use std::time::Duration;
 
 use gjallarhorn_metrics::Snapshot;
 use gjallarhorn_service::config::Span;
-use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::Nudge;
-use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use jiff::civil::Date;
 
 use crate::config::{Config, Target};
 use crate::coverage::Coverage;
 use crate::history::History;
-use crate::model::{AssetCopy, Assets, Needed, Place, Record, Schedule, utc};
-use crate::observe::{self, Shown};
+use crate::memory::Memory;
+use crate::model::{AssetCopy, Assets, Needed, Place, Schedule, utc};
+use crate::observe::{self, LeftOut, Shown};
 use crate::pings::Pings;
+use crate::place::Places;
 use crate::source::{Method, Paths, Source, runs};
 use crate::state::{Plan, TargetState};
 
@@ -35,11 +35,8 @@ pub const NAME: &str = "backup";
 /// What is known of all targets, made into samples at each scrape.
 pub const TARGETS: &str = "targets";
 
-/// Layout of the state file.
-const VERSION: u32 = 1;
-
-/// What is remembered: by target, by item.
-type Records = BTreeMap<String, BTreeMap<String, Record>>;
+/// More targets are not watched.
+pub const MOST_TARGETS: usize = 1000;
 
 /// The backup role.
 pub struct Backup {
@@ -49,9 +46,13 @@ pub struct Backup {
     pub(crate) needed: Needed,
     pub(crate) pings: Option<Arc<Pings>>,
     pub(crate) coverage: Option<Arc<Coverage>>,
-    file: StateFile,
-    /// What the file holds.
-    stored: Mutex<Records>,
+    /// The targets past [`MOST_TARGETS`].
+    pub(crate) unwatched: Vec<String>,
+    /// What did not fit on the last page.
+    pub(crate) left_out: Mutex<LeftOut>,
+    memory: Memory,
+    /// The memory is cleaned at the first reading: until then a reload may still fail.
+    cleaned: Once,
 }
 
 /// A target of the configuration, and what is known of it.
@@ -60,10 +61,14 @@ pub(crate) struct Watched {
     pub(crate) kind: &'static str,
     pub(crate) method: Method,
     pub(crate) location: String,
+    /// Its server or mount.
+    pub(crate) place: String,
     pub(crate) note: Option<String>,
     asset: Option<(String, Place)>,
     plan: Plan,
-    state: Mutex<(TargetState, Option<Timestamp>)>,
+    state: Mutex<(Arc<TargetState>, Option<Timestamp>)>,
+    /// Whether its file has the records of `state`.
+    is_stored: AtomicBool,
     pub(crate) interval: Duration,
     /// Lets it be read at once.
     pub(crate) nudge: Nudge,
@@ -79,21 +84,24 @@ impl Backup {
     /// # Errors
     /// `malformed`: a schedule or a time zone is wrong. `unsupported`: a newer version of the exporter wrote the state file.
     pub(crate) fn new(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Backup, Failure> {
-        let file = StateFile::new(state, "backup.yaml", VERSION);
-        let stored: Records = file.load_or_default("backups")?;
+        let (memory, places) = (Memory::new(state, config.targets.keys()), Places::read(root));
+        let mut converted = memory.convert(state)?;
         let now = utc(Timestamp::now());
-        let watched = config.targets.iter().map(|(name, target)| {
+        let watched = config.targets.iter().take(MOST_TARGETS).map(|(name, target)| {
             let plan = plan(config, target).map_err(|error| {
                 Failure::new(FailureKind::Malformed, "read the schedule of", format!("target {name}")).because(error)
             })?;
-            let records = stored.get(name).cloned().unwrap_or_default();
+            let records = converted.remove(name).map_or_else(|| memory.load(name), Ok)?;
+            let remembered = TargetState::remembered(records.clone(), &plan, now);
             let paths = Paths { root: root.to_owned(), state: state.to_owned(), target: name.clone() };
             Ok(Watched {
                 name: name.clone(),
                 kind: target.source.kind(),
                 method: target.source.method(),
                 location: target.source.location(),
-                state: Mutex::new((TargetState::remembered(records, &plan, now), None)),
+                place: places.of(target.source.kind(), &target.source.location()),
+                is_stored: AtomicBool::new(remembered.records == records),
+                state: Mutex::new((Arc::new(remembered), None)),
                 note: target.source.note(),
                 asset: target.asset.clone(),
                 source: Mutex::new(Some(target.source.open(&paths, plan.schedule.is_some()))),
@@ -115,8 +123,10 @@ impl Backup {
             pings: pings.transpose()?,
             targets,
             needed: Needed { copies: config.copies, offsite: config.offsite_copies },
-            file,
-            stored: Mutex::new(stored),
+            unwatched: config.targets.keys().skip(MOST_TARGETS).cloned().collect(),
+            left_out: Mutex::default(),
+            memory,
+            cleaned: Once::new(),
         })
     }
 
@@ -128,44 +138,30 @@ impl Backup {
         }
         let left_out = reading.left_out.clone();
         let found = self.coverage.as_ref().map(|coverage| (coverage, coverage.find(&target.name, &mut reading)));
-        let records = {
-            let mut state = lock(&target.state);
-            if reading.is_blank && state.0.has_backups() {
-                let failure = Failure::new(FailureKind::Absent, "find", format!("the backups in {}", target.location));
-                return Err(failure.because("there were some, and now there is nothing at all; is the disk mounted?"));
-            }
-            state.0.read(reading, &target.plan, utc(now));
-            state.1 = Some(now);
-            if let Some((coverage, found)) = found {
-                coverage.learn(&target.name, found, &state.0);
-            }
-            state.0.records.clone()
-        };
-        self.store(&target.name, records);
+        let (before, _) = target.state();
+        if reading.is_blank && before.has_backups() {
+            let failure = Failure::new(FailureKind::Absent, "find", format!("the backups in {}", target.location));
+            return Err(failure.because("there were some, and now there is nothing at all; is the disk mounted?"));
+        }
+        let mut state = TargetState::clone(&before);
+        state.read(reading, &target.plan, utc(now));
+        let state = Arc::new(state);
+        *lock(&target.state) = (Arc::clone(&state), Some(now));
+        if let Some((coverage, found)) = found {
+            coverage.learn(&target.name, found, &state);
+        }
+        if state.records != before.records || !target.is_stored.load(Ordering::Relaxed) {
+            target.is_stored.store(self.memory.store(&target.name, &state.records), Ordering::Relaxed);
+        }
+        self.cleaned.call_once(|| self.memory.clean());
         match left_out {
             Some((kind, reason)) => Err(Failure::new(kind, "read", "every backup").because(reason)),
             None => Ok(()),
         }
     }
 
-    /// Writes the state file if something in it has changed.
-    fn store(&self, target: &str, records: BTreeMap<String, Record>) {
-        let mut stored = lock(&self.stored);
-        if stored.get(target) == Some(&records) {
-            return;
-        }
-        stored.insert(target.to_owned(), records);
-        stored.retain(|name, _| self.targets.iter().any(|target| target.name == *name));
-        if let Err(failure) = self.file.store(&*stored) {
-            tracing::warn!(
-                error = chain(&failure),
-                "cannot store when backups were made, it is read again after a restart"
-            );
-        }
-    }
-
-    /// The samples of everything that is known.
-    pub(crate) fn page(&self, now: Timestamp) -> Snapshot {
+    /// The samples of everything that is known, and those that say what is left out.
+    pub(crate) fn page(&self, now: Timestamp) -> [Snapshot; 2] {
         let states: Vec<_> = self.targets.iter().map(|target| (target, target.state())).collect();
         let shown = states.iter().map(|(target, (state, read))| Shown {
             name: &target.name,
@@ -175,7 +171,10 @@ impl Backup {
             state,
             is_current: read.is_some_and(|read| self.results.is_current(target.kind, read, now)),
         });
-        observe::samples(shown, &self.assets(now), self.needed)
+        let (samples, left_out) = observe::samples(&shown.collect::<Vec<_>>(), &self.assets(now), self.needed);
+        let missing = observe::left_out(self.unwatched.len(), &left_out);
+        *lock(&self.left_out) = left_out;
+        [samples, missing]
     }
 
     /// The copies of each asset.
@@ -193,7 +192,7 @@ impl Backup {
 
 impl Watched {
     /// What is known of it, and when it was last read.
-    pub(crate) fn state(&self) -> (TargetState, Option<Timestamp>) {
+    pub(crate) fn state(&self) -> (Arc<TargetState>, Option<Timestamp>) {
         lock(&self.state).clone()
     }
 }

@@ -60,7 +60,7 @@ pub(crate) fn assemble(options: &Options, paths: &Paths) -> anyhow::Result<Assem
 
 /// Stores that a role was seen on this machine, and reports whether it is expected and active.
 pub(crate) fn register(candidate: &Candidate, seen: &mut SeenRoles, health: &Health) {
-    let (name, found) = (candidate.kind.name, candidate.found.is_ok());
+    let (name, found) = (candidate.kind.name, candidate.found.is_ok() || candidate.is_over_limit());
     if found
         && !candidate.kind.is_configured
         && let Err(failure) = seen.add(name)
@@ -89,6 +89,9 @@ pub(crate) fn log_candidate(candidate: &Candidate) {
     match &candidate.found {
         Ok(found) => tracing::info!(role, found, "role found"),
         Err(_) if !candidate.runs() => tracing::info!(role, "nothing found for the role, not starting it"),
+        Err(failure) if candidate.is_over_limit() => {
+            tracing::error!(role, error = chain(failure), "the role is over a limit, starting it with what fits");
+        }
         Err(failure) if candidate.finds_nothing() => {
             tracing::warn!(
                 role,

@@ -22,6 +22,11 @@ impl Candidate {
         self.expected || !self.finds_nothing()
     }
 
+    /// Whether there is more than the role can watch. It runs, and leaves the rest out.
+    pub(crate) fn is_over_limit(&self) -> bool {
+        self.kind.is_configured && matches!(&self.found, Err(failure) if failure.kind == FailureKind::Oversized)
+    }
+
     /// Whether there is nothing for the role on this machine. If it may not read its sources, this is false.
     pub(crate) fn finds_nothing(&self) -> bool {
         matches!(&self.found, Err(failure) if failure.kind == FailureKind::Absent)

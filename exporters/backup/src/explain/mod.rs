@@ -1,14 +1,18 @@
 //! What is known of every backup, in words: first what needs somebody, then the details in the same order.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
+use std::sync::Arc;
 
+use gjallarhorn_service::health::SourceReport;
 use gjallarhorn_service::text::{ago, span};
-use gjallarhorn_service::{FailureKind, Timestamp};
+use gjallarhorn_service::{FailureKind, Timestamp, lock};
 
 use crate::model::{AssetCopy, Ended, Needed, Place, Record, asset, utc};
+use crate::observe::SERIES_LIMIT;
 use crate::pings;
-use crate::role::{Backup, Watched};
+use crate::role::{Backup, MOST_TARGETS, Watched};
 use crate::source::Method;
 use crate::state::{ItemState, TargetState};
 
@@ -82,7 +86,7 @@ impl Condition {
 /// A target, and what is known of it.
 struct Row<'r> {
     target: &'r Watched,
-    state: TargetState,
+    state: Arc<TargetState>,
     read: Option<Timestamp>,
     /// Why it cannot be read.
     error: Option<String>,
@@ -91,10 +95,13 @@ struct Row<'r> {
 
 /// The whole text.
 pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
-    let mut rows: Vec<Row<'_>> = role.targets.iter().map(|target| Row::of(role, target, now)).collect();
+    let health = role.results.health(now);
+    let sources: BTreeMap<_, _> = health.iter().map(|row| ((row.source, row.item.as_str()), row)).collect();
+    let source = |target: &Watched| sources.get(&(target.kind, target.name.as_str())).map(|row| (*row).clone());
+    let mut rows: Vec<Row<'_>> = role.targets.iter().map(|target| Row::of(target, source(target), now)).collect();
     let deadline = |row: &Row<'_>| row.state.watched().map(|(_, record)| record.deadline).min();
-    rows.sort_by_key(|row| (row.condition, deadline(row)));
-    let mut out = String::new();
+    rows.sort_by_cached_key(|row| (row.condition, deadline(row)));
+    let mut out = left_out(role);
     if rows.is_empty() {
         out.push_str("No backups are watched. To look for some: sudo gjallarhorn-exporter discover backup\n");
     }
@@ -120,11 +127,28 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
     for (name, copies) in role.assets(now) {
         let _ = writeln!(out, "{:<16}{name}: {}", "copies", copies_of(&copies, role.needed));
     }
-    for row in role.results.health(now).iter().filter(|row| row.source == pings::SOURCE && !row.error.is_empty()) {
+    for row in health.iter().filter(|row| row.source == pings::SOURCE && !row.error.is_empty()) {
         let _ = writeln!(out, "\nPings are refused: {}", row.error);
     }
     rows.iter().for_each(|row| row.write(now, &mut out));
     out + &coverage
+}
+
+/// The lines about the targets and series that are past a limit.
+fn left_out(role: &Backup) -> String {
+    let mut out = String::new();
+    if !role.unwatched.is_empty() {
+        let why = format!("one exporter watches at most {MOST_TARGETS} targets; give these to a second one");
+        let _ = writeln!(out, "{:<16}{} ({why})", "NOT WATCHED", role.unwatched.join(", "));
+    }
+    let items = lock(&role.left_out).clone();
+    let items: Vec<_> =
+        items.iter().map(|((target, what), count)| format!("{target}: {what} of {count} items")).collect();
+    if !items.is_empty() {
+        let why = format!("/metrics has room for {SERIES_LIMIT} series; give some targets to a second exporter");
+        let _ = writeln!(out, "{:<16}{} ({why})", "LEFT OUT", items.join(", "));
+    }
+    out
 }
 
 /// `NOT ENOUGH (1 of 2 fresh, 0 of 1 in another house): nas, b2 offsite NOT FRESH`.
@@ -146,11 +170,9 @@ fn copies_of(copies: &[AssetCopy], needed: Needed) -> String {
 }
 
 impl<'r> Row<'r> {
-    fn of(role: &Backup, target: &'r Watched, now: Timestamp) -> Row<'r> {
+    fn of(target: &'r Watched, row: Option<SourceReport>, now: Timestamp) -> Row<'r> {
         let (state, read) = target.state();
-        let health = role.results.health(now);
-        let row = health.iter().find(|row| row.source == target.kind && row.item == target.name);
-        let row = row.filter(|row| row.state != "ok");
+        let row = row.as_ref().filter(|row| row.state != "ok");
         let is_away = state.has_backups() && row.is_some_and(|row| row.state == FailureKind::Absent.word());
         let error = row.map(|row| match (row.error.as_str(), row.blocked_since) {
             ("", Some(since)) => format!("it has not answered for {}", span(now.since(since))),

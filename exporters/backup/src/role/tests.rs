@@ -1,5 +1,6 @@
 //! The role on real files, at the times that a test names.
 
+use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
@@ -13,6 +14,7 @@ use super::*;
 use crate::parse::run::Event;
 use crate::source::kubernetes::testing::ApiServer;
 
+mod size;
 mod states;
 
 const DAY: u64 = 86_400;

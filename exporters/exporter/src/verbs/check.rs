@@ -11,21 +11,24 @@ use crate::assembly;
 use crate::cli::{DEFAULT_FILE, Options};
 use crate::paths::Paths;
 use crate::seen_roles::SeenRoles;
-use crate::selection;
+use crate::selection::{self, Candidate};
 
 pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> {
     let settings = assembly::settings(options)?;
+    let loaded = SeenRoles::load(&paths.state);
+    let unreadable = loaded.as_ref().err().map(|failure| chain(failure));
+    let seen = loaded.unwrap_or_else(|_| SeenRoles::none(&paths.state));
+    let candidates = selection::candidates(options, &settings, paths, &seen);
+    let verdict = if candidates.iter().any(Candidate::is_over_limit) { "is over a limit" } else { "is good" };
     let mut text = match options.config_file() {
-        Some(file) => format!("configuration: {} is good\n", file.display()),
+        Some(file) => format!("configuration: {} {verdict}\n", file.display()),
         None => format!("configuration: defaults, there is no {DEFAULT_FILE}\n"),
     };
-    let mut well = true;
-    let seen = SeenRoles::load(&paths.state).unwrap_or_else(|failure| {
-        well = false;
-        let _ = writeln!(text, "state: cannot be read ({})", chain(&failure));
-        SeenRoles::none(&paths.state)
-    });
-    for candidate in selection::candidates(options, &settings, paths, &seen) {
+    let mut well = unreadable.is_none();
+    if let Some(error) = unreadable {
+        let _ = writeln!(text, "state: cannot be read ({error})");
+    }
+    for candidate in candidates {
         well &= candidate.found.is_ok() || !candidate.runs();
         let _ = writeln!(text, "{}", discover::line(&candidate));
     }

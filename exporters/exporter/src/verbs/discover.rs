@@ -46,6 +46,7 @@ pub(super) fn line(candidate: &Candidate) -> String {
         Err(failure) if candidate.finds_nothing() => {
             format!("{name}: expected on this machine but not found ({})", chain(failure))
         }
+        Err(failure) if candidate.is_over_limit() => format!("{name}: over a limit ({})", chain(failure)),
         Err(failure) => format!("{name}: cannot check ({})", chain(failure)),
     }
 }

@@ -154,6 +154,11 @@ fn text(role: &dyn Role, now: Timestamp) -> String {
     if !text.ends_with('\n') {
         text.push('\n');
     }
+    let left_out: Vec<String> =
+        role.results().left_out().iter().map(|(name, count)| format!("{count} of {name}")).collect();
+    if !left_out.is_empty() {
+        let _ = writeln!(text, "\nSeries over the limit, left out of /metrics: {}.", left_out.join(", "));
+    }
     let own = alerts::of(&[role.table()]);
     let shared = alerts::of(&[families::TABLE]);
     let _ = writeln!(text, "\nAlerts about it: {}.", listed(&own));

@@ -4,6 +4,7 @@
 #![expect(clippy::disallowed_methods, reason = "tests read files of the repository and wait with deadlines")]
 
 mod config;
+mod many;
 mod metrics_page;
 mod once;
 mod output;

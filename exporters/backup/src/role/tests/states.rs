@@ -393,7 +393,7 @@ fn page(kind: &'static str, (config, source): Prepared, is_readable: bool, root:
         let item = Item { backups: vec![last], ..Item::default() };
         state.read(Reading::of_one(item), &target.plan, utc(at(NOON - DAY / 4)));
     }
-    target.state = Mutex::new((state, None));
+    target.state = Mutex::new((Arc::new(state), None));
     let stage = Stage::new(role);
     for days in [3, 1, 0] {
         stage.rounds(at(NOON - days * DAY));

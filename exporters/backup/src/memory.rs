@@ -1,0 +1,91 @@
+//! What is remembered of the targets over a restart: one file for each, so that a change costs the same however many there are.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::state::StateFile;
+use gjallarhorn_service::{Failure, bounded};
+use sha2::{Digest as _, Sha256};
+
+use crate::history::file_name;
+use crate::model::Record;
+
+/// Layout of the files.
+const VERSION: u32 = 1;
+/// Leaves room for the endings of a file's name.
+const LONGEST_NAME: usize = 200;
+/// A folder with more files is not cleaned.
+const MOST_FILES: usize = 100_000;
+
+/// What is remembered of a target, by item.
+pub(crate) type Records = BTreeMap<String, Record>;
+
+/// The folder `backup` in the state folder.
+pub(crate) struct Memory {
+    folder: PathBuf,
+    /// The files of the targets of the configuration.
+    configured: BTreeSet<String>,
+}
+
+impl Memory {
+    /// The memory of these targets.
+    pub(crate) fn new<'a>(state: &Path, targets: impl Iterator<Item = &'a String>) -> Memory {
+        Memory { folder: state.join("backup"), configured: targets.map(|target| name(target)).collect() }
+    }
+
+    /// Moves the one file of earlier releases into the files of the targets, and returns what it held. It is the newer one if both
+    /// exist, as after a downgrade.
+    ///
+    /// # Errors
+    /// `unsupported`: a newer version of the exporter wrote it.
+    pub(crate) fn convert(&self, state: &Path) -> Result<BTreeMap<String, Records>, Failure> {
+        let file = StateFile::new(state, "backup.yaml", VERSION);
+        let all: BTreeMap<String, Records> = file.load_or_default("backups")?;
+        if !all.is_empty() && all.iter().all(|(target, records)| self.store(target, records)) {
+            warn(file.remove());
+        }
+        Ok(all)
+    }
+
+    /// What was stored of a target.
+    ///
+    /// # Errors
+    /// `unsupported`: a newer version of the exporter wrote it.
+    pub(crate) fn load(&self, target: &str) -> Result<Records, Failure> {
+        self.file(&name(target)).load_or_default("backups")
+    }
+
+    /// Replaces what is stored of a target. Returns whether that worked.
+    pub(crate) fn store(&self, target: &str, records: &Records) -> bool {
+        warn(self.file(&name(target)).store(records))
+    }
+
+    /// Removes the files of targets that are not in the configuration any more.
+    pub(crate) fn clean(&self) {
+        let files = bounded::list(&self.folder, MOST_FILES).unwrap_or_default();
+        for file in files.iter().filter(|file| file.ends_with(".yaml") && !self.configured.contains(*file)) {
+            warn(self.file(file).remove());
+        }
+    }
+
+    fn file(&self, name: &str) -> StateFile {
+        StateFile::new(&self.folder, name, VERSION)
+    }
+}
+
+fn name(target: &str) -> String {
+    let mut name = file_name(target);
+    if name.len() > LONGEST_NAME {
+        name = Sha256::digest(target).iter().map(|byte| format!("{byte:02x}")).collect();
+    }
+    name + ".yaml"
+}
+
+/// Logs a failure, and returns whether there was none.
+fn warn(outcome: Result<(), Failure>) -> bool {
+    if let Err(failure) = &outcome {
+        tracing::warn!(error = chain(failure), "cannot store when backups were made, it is read again after a restart");
+    }
+    outcome.is_ok()
+}
