@@ -1,13 +1,23 @@
-//! Names with a date in them, such as `2026-12-18` or `pg-20261218.dump`. The format is that of `date` and strftime(3).
+//! Names with a date in them, such as `2026-12-18` or `pg-20261218.dump`. The format is that of `date` and strftime(3), with
+//! the wildcards of a shell.
 
 use jiff::civil::Time;
 use jiff::fmt::strtime::{self, BrokenDownTime};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan as _};
+use serde::Deserialize;
+
+use super::file_name::is_no_backup;
+use super::name_pattern::{NamePattern, WILDCARDS};
 
 /// The format of the names of backups.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DatedName(String);
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "String")]
+pub struct DatedName {
+    format: String,
+    /// If it has wildcards.
+    pattern: Option<NamePattern>,
+}
 
 /// A stretch of time: the day that a name says, or the minute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,15 +39,36 @@ impl DatedName {
         let sample = Timestamp::UNIX_EPOCH.to_zoned_datetime(TimeZone::UTC);
         let name = strtime::format(format, &sample).map_err(wrong)?;
         strtime::parse(format, name).map_err(wrong)?;
-        Ok(DatedName(format.to_owned()))
+        let pattern = format.contains(WILDCARDS).then(|| NamePattern::new(format, true));
+        Ok(DatedName { format: format.to_owned(), pattern })
+    }
+
+    /// As it was written.
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        &self.format
+    }
+
+    /// Whether a file with this format is meant even if it looks like a log or the like: the format itself says so.
+    #[must_use]
+    pub fn is_explicit(&self) -> bool {
+        self.pattern.is_none() || is_no_backup(&self.format)
     }
 
     /// What a name says of the time of its backup, by the clock of `zone`: `None` if it does not have the format, no period if
     /// the format has no whole date.
     #[must_use]
     pub fn read(&self, name: &str, zone: &TimeZone) -> Option<Option<Period>> {
-        let fields = strtime::parse(&self.0, name).ok()?;
+        let fields = strtime::parse(&self.format, name).ok().or_else(|| self.pattern.as_ref()?.read(name))?;
         Some(period(&fields, zone))
+    }
+}
+
+impl TryFrom<String> for DatedName {
+    type Error = String;
+
+    fn try_from(format: String) -> Result<DatedName, String> {
+        DatedName::new(&format)
     }
 }
 
@@ -90,6 +121,16 @@ mod tests {
         );
         // 23 hours.
         assert_eq!(read("%F", "2027-03-28"), days("2027-03-27T23:00:00Z", "2027-03-28T21:59:59Z"));
+    }
+
+    #[test]
+    fn a_date_is_found_between_wildcards() {
+        let day = days("2026-12-17T23:00:00Z", "2026-12-18T22:59:59Z");
+        assert_eq!(read("*%F*", "db1-2026-12-18.sql"), day);
+        assert_eq!(read("*%Y%m%d.*", "db120261218.sql"), day);
+        assert_eq!(read("%Y-*-%m%d", "2026-shop-1218"), day);
+        assert_eq!(read("db-*.sql.gz", "db-2026-12-18.sql.gz"), Some(None));
+        assert_eq!(read("[nas] %F", "[nas] 2026-12-18"), day);
     }
 
     #[test]

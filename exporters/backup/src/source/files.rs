@@ -11,27 +11,33 @@ use std::time::Duration;
 
 use gjallarhorn_service::config::Size;
 use gjallarhorn_service::{Failure, FailureKind, bounded};
-use jiff::Timestamp;
-use jiff::tz::TimeZone;
+use jiff::{SignedDuration, Timestamp};
 use nix::sys::statvfs::statvfs;
 use serde::Deserialize;
 
+use super::dumps::Dumps;
 use super::{Method, Open, Paths, Source};
 use crate::model::{Backup, Item, Outcome, Reading};
 use crate::parse::canary;
-use crate::parse::dated_name::{DatedName, Period};
+use crate::parse::dated_name::DatedName;
 
+mod contents;
+mod folder;
+mod mount;
+mod tree;
 mod walk;
 
-use walk::{Budget, walk};
+use folder::{Filter, Folder};
+use mount::Mount;
+use walk::Budget;
 
 /// What is looked at in one reading.
 const BUDGET: Budget = Budget { entries: 500_000, time: Duration::from_secs(60) };
 /// A folder that takes this long to read is read at most for one part in [`REST`] of the time, so that the disk is free for others.
 const SLOW: Duration = Duration::from_secs(1);
 const REST: u32 = 20;
-/// So many of the newest files of a folder are kept in memory.
-const KEPT: usize = 300;
+/// Clocks may differ by so much.
+const FAST_CLOCK: SignedDuration = SignedDuration::from_mins(10);
 /// A canary holds a time.
 const CANARY_BYTES: usize = 256;
 
@@ -42,8 +48,7 @@ pub struct Config {
     kind: Kind,
     /// The file or folder.
     path: PathBuf,
-    /// Smaller files are no backups.
-    min_size: u64,
+    filter: Filter,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +56,7 @@ enum Kind {
     Marker,
     Canary,
     /// Each file of a folder is a backup, if its name has the format.
-    Folder(Option<DatedName>),
+    Folder,
     /// All files below a folder are one copy.
     Tree,
 }
@@ -80,7 +85,7 @@ impl TryFrom<Keys> for Config {
                     "`name` chooses among the files of one folder, it cannot be used with `recursive`".to_owned()
                 );
             }
-            (None, None, Some(folder)) => (if keys.recursive { Kind::Tree } else { Kind::Folder(name) }, folder),
+            (None, None, Some(folder)) => (if keys.recursive { Kind::Tree } else { Kind::Folder }, folder),
             (Some(_), None, None) | (None, Some(_), None) if is_filtered => {
                 return Err("`recursive`, `name` and `min-size` belong to `newest-in`".to_owned());
             }
@@ -92,14 +97,13 @@ impl TryFrom<Keys> for Config {
                 );
             }
         };
-        Ok(Config { kind, path, min_size: keys.min_size.map_or(0, Size::get) })
+        Ok(Config { kind, path, filter: Filter { name, min_size: keys.min_size.map_or(0, Size::get) } })
     }
 }
 
 impl Open for Config {
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
-        let path = paths.root.join(self.path.strip_prefix("/").unwrap_or(&self.path));
-        Box::new(Files { config: Config { path, ..self.clone() }, budget: BUDGET, last: None })
+        Box::new(Files::new(self, paths))
     }
 
     fn location(&self) -> String {
@@ -115,21 +119,31 @@ impl Open for Config {
 struct Files {
     config: Config,
     budget: Budget,
+    folder: Folder,
+    mount: Mount,
     /// What a folder held when it was last read, when that was, and how long it took.
     last: Option<(Reading, gjallarhorn_service::Timestamp, Duration)>,
 }
 
 impl Source for Files {
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
-        let reading = match self.config.kind {
+        let mut reading = match self.config.kind {
             Kind::Marker => one(marker(&self.config.path)?),
             Kind::Canary => one(canary(&self.config.path)?),
-            Kind::Folder(_) | Kind::Tree => self.folder(now)?,
+            Kind::Folder | Kind::Tree => self.folder(now).map_err(|failure| self.with_advice(failure))?,
         };
         let path = &self.config.path;
         let disk = if path.is_dir() { path } else { path.parent().unwrap_or(path) };
-        let free_bytes = statvfs(disk).ok().and_then(|disk| disk.blocks_available().checked_mul(disk.fragment_size()));
+        let has_backups = reading.items.values().flat_map(|item| &item.backups).any(Backup::is_good);
+        reading.is_blank = self.mount.is_away(disk, has_backups, reading.is_blank);
+        // Below a bare mount point lies another disk.
+        let disk = statvfs(disk).ok().filter(|_| !reading.is_blank);
+        let free_bytes = disk.and_then(|disk| disk.blocks_available().checked_mul(disk.fragment_size()));
         Ok(Reading { free_bytes, ..reading })
+    }
+
+    fn next_in(&self) -> Option<Duration> {
+        self.folder.dumps.next_in()
     }
 }
 
@@ -161,6 +175,12 @@ fn if_there<T>(file: &Path, read: Result<T, Failure>) -> Result<Option<T>, Failu
 }
 
 impl Files {
+    fn new(config: &Config, paths: &Paths) -> Files {
+        let path = paths.root.join(config.path.strip_prefix("/").unwrap_or(&config.path));
+        let (config, folder) = (Config { path, ..config.clone() }, Folder::new(Dumps::new(paths)));
+        Files { config, budget: BUDGET, folder, mount: Mount::default(), last: None }
+    }
+
     /// What a folder holds, or held a moment ago if reading it takes long.
     fn folder(&mut self, now: Timestamp) -> Result<Reading, Failure> {
         if let Some((reading, read, took)) = &self.last
@@ -170,79 +190,23 @@ impl Files {
             return Ok(reading.clone());
         }
         let began = gjallarhorn_service::Timestamp::now();
-        let reading = match &self.config.kind {
-            Kind::Folder(name) => self.files(name.as_ref(), now)?,
-            _ => self.tree()?,
+        let Config { kind, path, filter } = &self.config;
+        let reading = match kind {
+            Kind::Folder => self.folder.read(path, filter, self.budget, now)?,
+            _ => tree::read(path, filter.min_size, self.budget, now)?,
         };
-        self.last = Some((reading.clone(), gjallarhorn_service::Timestamp::now(), began.elapsed()));
+        let took = began.elapsed();
+        self.last = (took >= SLOW).then(|| (reading.clone(), gjallarhorn_service::Timestamp::now(), took));
         Ok(reading)
     }
 
-    fn files(&self, name: Option<&DatedName>, now: Timestamp) -> Result<Reading, Failure> {
-        let zone = TimeZone::system();
-        let mut newest = Newest::default();
-        let incomplete = walk(&self.config.path, false, self.budget, |entry, metadata| {
-            let named = name.map(|name| name.read(&entry.file_name().to_string_lossy(), &zone));
-            let finished = match named {
-                Some(None) => return,
-                // Without a format only files count, with one a folder can be a backup too.
-                None if !metadata.is_file() => return,
-                None | Some(Some(None)) => modified(metadata),
-                Some(Some(Some(period))) => within(period, metadata, now),
-            };
-            let size = metadata.is_file().then_some(metadata.len());
-            if size.is_none_or(|size| size >= self.config.min_size) {
-                newest.push(Backup { size, ..Backup::new(finished, Outcome::Ok) });
-            }
-        })?;
-        let (is_excerpt, backups) = (newest.dropped || incomplete.is_some(), newest.backups);
-        let item = Item { backups, is_excerpt, ..Item::default() };
-        Ok(Reading { incomplete, ..Reading::of_one(item) })
-    }
-
-    /// A tree is as old as the newest file in it: when the origin last changed, or was last copied.
-    fn tree(&self) -> Result<Reading, Failure> {
-        let (mut newest, mut size, mut files) = (None, 0_u64, 0_u64);
-        let incomplete = walk(&self.config.path, true, self.budget, |_, metadata| {
-            if metadata.is_file() && metadata.len() >= self.config.min_size {
-                newest = newest.max(Some(modified(metadata)));
-                (size, files) = (size.saturating_add(metadata.len()), files + 1);
-            }
-        })?;
-        let is_whole = incomplete.is_none();
-        let (size, files) = (is_whole.then_some(size), is_whole.then_some(files));
-        let backup = newest.map(|newest| Backup { size, files, ..Backup::new(newest, Outcome::Ok) });
-        // Whoever deletes the newest photo has not lost a backup.
-        let item = Item { backups: backup.into_iter().collect(), is_excerpt: true, ..Item::default() };
-        Ok(Reading { incomplete, ..Reading::of_one(item) })
-    }
-}
-
-/// The newest backups of a folder that may hold a million.
-#[derive(Default)]
-struct Newest {
-    backups: Vec<Backup>,
-    dropped: bool,
-}
-
-impl Newest {
-    fn push(&mut self, backup: Backup) {
-        self.backups.push(backup);
-        if self.backups.len() == 2 * KEPT {
-            self.backups.sort_unstable_by_key(|backup| std::cmp::Reverse(backup.finished));
-            self.backups.truncate(KEPT);
-            self.dropped = true;
+    /// Says where a pattern belongs that was written into the path.
+    fn with_advice(&self, failure: Failure) -> Failure {
+        match failure.kind == FailureKind::Absent && self.config.location().contains(['*', '%']) {
+            true => failure.because("`newest-in` is the folder itself; write the pattern for its files as `name`"),
+            false => failure,
         }
     }
-}
-
-/// When a backup was complete that has a date in its name. Its own time says the hour, if it is of that day: for a file when it
-/// was last written, for a folder when it was last changed here, because tools such as rsync give it the time that the original
-/// has. Otherwise it was at the latest at the end of that day.
-fn within(period: Period, metadata: &Metadata, now: Timestamp) -> Timestamp {
-    let changed = || Timestamp::from_second(metadata.ctime()).unwrap_or_default();
-    let own = if metadata.is_dir() { changed() } else { modified(metadata) };
-    if (period.from..=period.to).contains(&own) { own } else { period.to.min(now).max(period.from) }
 }
 
 /// A time that no calendar has is taken for the oldest.

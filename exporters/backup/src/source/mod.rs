@@ -18,6 +18,7 @@ use crate::model::{Place, Reading};
 pub mod claims;
 pub mod cronjobs;
 pub mod datasets;
+mod dumps;
 pub mod files;
 pub mod kopia;
 pub(crate) mod kubernetes;

@@ -1,7 +1,7 @@
-//! Dumps and copies in an S3 bucket: each object that a job uploads is a backup.
+//! Dumps and copies in an S3 bucket: each object that a job uploads is a backup, or each dated folder.
 
-use std::fmt;
 use std::path::PathBuf;
+use std::time::Duration;
 
 use gjallarhorn_service::config::Size;
 use gjallarhorn_service::secret::SecretFile;
@@ -12,10 +12,17 @@ use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 
+use super::dumps::{Dump, Dumps, note};
 use super::store::s3::S3;
-use super::store::{Access, Entry, S3Address};
+use super::store::{Access, S3Address};
 use super::{Method, Open, Paths, Source};
-use crate::model::{Backup, Item, Outcome, Reading};
+use crate::model::Reading;
+use crate::parse::dated_name::DatedName;
+use crate::parse::name_pattern::{NamePattern, WILDCARDS};
+
+mod objects;
+
+use objects::Filter;
 
 /// The maximum number of objects below one prefix. They take 20 requests at every reading.
 const MOST_OBJECTS: usize = 20_000;
@@ -35,13 +42,14 @@ pub struct Config {
     prefix: Prefix,
     #[serde(default)]
     suffix: String,
+    name: Option<DatedName>,
     min_size: Option<Size<0, { u64::MAX }>>,
     credentials_file: Option<SecretFile>,
     ca_file: Option<PathBuf>,
     region: Option<String>,
 }
 
-/// The common prefix of the keys. It may contain parts of a date, as in `pg/%Y/%m/`.
+/// The common prefix of the keys. It may contain parts of a date, as in `pg/%Y/%m/`, and wildcards.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
 struct Prefix(String);
@@ -72,21 +80,16 @@ impl Prefix {
     }
 }
 
-impl fmt::Display for Prefix {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(&self.0)
-    }
-}
-
 impl Open for Config {
-    fn open(&self, _paths: &Paths) -> Box<dyn Source> {
+    fn open(&self, paths: &Paths) -> Box<dyn Source> {
         let Config { credentials_file, ca_file, region, .. } = self.clone();
         let store = S3::new(self.bucket.clone(), Access { credentials_file, ca_file, region });
-        Box::new(Objects { config: self.clone(), store })
+        Box::new(Objects { config: self.clone(), store, dumps: Dumps::new(paths) })
     }
 
     fn location(&self) -> String {
-        format!("{}{}*{}", self.bucket, self.prefix, self.suffix)
+        let name = self.name.as_ref().map_or("", DatedName::as_str).trim_start_matches('*');
+        format!("{}{}*{name}{}", self.bucket, self.prefix.0.trim_end_matches('*'), self.suffix.trim_start_matches('*'))
     }
 
     fn method(&self) -> Method {
@@ -97,38 +100,44 @@ impl Open for Config {
 struct Objects {
     config: Config,
     store: S3,
+    dumps: Dumps,
 }
 
 impl Source for Objects {
     /// Lists the period with the newest good backup and the one before it, which is needed for the usual size.
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
-        let mut backups: Vec<Backup> = Vec::new();
-        let periods = self.config.prefix.periods(now);
+        let (mut dumps, mut others) = (Vec::<Dump>::new(), Vec::new());
+        let (filter, periods) = (Filter::new(&self.config), self.config.prefix.periods(now));
+        let (mut listed, mut objects) = (None, Vec::new());
         for prefix in &periods {
-            let is_last = backups.iter().any(Backup::is_good);
-            let objects = self.store.objects(prefix, "", MOST_OBJECTS).map_err(with_advice)?;
-            backups.extend(objects.iter().filter_map(|object| self.config.backup(object)));
+            let is_last = dumps.iter().any(|dump| !dump.is_empty());
+            // A server knows no wildcards.
+            let plain = prefix.split(WILDCARDS).next().unwrap_or_default();
+            if listed.replace(plain) != Some(plain) {
+                objects = self.store.objects(plain, "", MOST_OBJECTS).map_err(with_advice)?;
+                others.extend(objects.iter().rev().take(4).map(|object| object.name.clone()));
+            }
+            let pattern = NamePattern::new(&format!("{prefix}*"), false);
+            dumps.extend(filter.dumps(&objects, |key| key.starts_with(prefix) || pattern.read(key).is_some()));
             if is_last {
                 break;
             }
         }
+        let about = "No object is a backup with this `prefix`, `name`, `suffix` and `min-size`. The bucket has";
+        let nothing = note(about, others.iter().map(String::as_str)).filter(|_| dumps.is_empty());
         // There may be older backups. An empty reading would report them as deleted.
-        if backups.is_empty() && periods.len() > 1 {
+        if dumps.is_empty() && periods.len() > 1 {
+            let why = format!("the last {} periods have no matching object; is `prefix` right?", periods.len());
             let failure = Failure::new(FailureKind::Absent, "find objects in", self.config.location());
-            return Err(failure
-                .because(format!("the last {} periods have no matching object; is `prefix` right?", periods.len())));
+            return Err(failure.because(nothing.unwrap_or(why)));
         }
-        Ok(Reading::of_one(Item { backups, ..Item::default() }))
+        let mut reading = self.dumps.reading(dumps, now);
+        reading.notes.extend(nothing);
+        Ok(reading)
     }
-}
 
-impl Config {
-    /// An object as a backup; `None` for folders, and for objects that are too small or have another suffix.
-    fn backup(&self, object: &Entry) -> Option<Backup> {
-        let is_meant = object.name.ends_with(&self.suffix) && !object.name.ends_with('/');
-        let is_large = object.size >= self.min_size.map_or(0, Size::get);
-        let backup = Backup { size: Some(object.size), ..Backup::new(object.modified?, Outcome::Ok) };
-        (is_meant && is_large).then_some(backup)
+    fn next_in(&self) -> Option<Duration> {
+        self.dumps.next_in()
     }
 }
 

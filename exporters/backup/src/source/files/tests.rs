@@ -3,7 +3,12 @@ use std::time::UNIX_EPOCH;
 
 use gjallarhorn_service::config::parse;
 
+use jiff::tz::TimeZone;
+
+use super::folder::KEPT;
 use super::*;
+
+mod content;
 
 const ALL: Budget = Budget { entries: usize::MAX, time: Duration::MAX };
 /// 2026-12-18 12:00 UTC.
@@ -17,10 +22,12 @@ fn config(keys: &str) -> Result<Config, String> {
     parse("files", keys).map_err(|error| error.to_string())
 }
 
+fn open(root: &Path, keys: &str) -> Files {
+    Files::new(&config(keys).unwrap(), &Paths { root: root.into(), state: root.join(".state"), target: "x".into() })
+}
+
 fn reading(folder: &Path, keys: &str, budget: Budget) -> Result<Reading, Failure> {
-    let config = config(keys).unwrap();
-    let path = folder.join(config.path.strip_prefix("/").unwrap());
-    Files { config: Config { path, ..config }, budget, last: None }.read(at(NOON))
+    Files { budget, ..open(folder, keys) }.read(at(NOON))
 }
 
 fn read(folder: &Path, keys: &str) -> Result<Vec<Backup>, Failure> {
@@ -124,7 +131,7 @@ fn a_dated_folder_is_as_old_as_its_name() {
     set_time(&path, 0);
     let backups = read(folder.path(), "{newest-in: /days, name: '%Y-%m-%d'}").unwrap();
     assert!(backups[0].finished.as_second() - now.as_second() < 60, "{backups:?}");
-    assert_eq!((backups[0].size, backups[0].is_good()), (None, true));
+    assert_eq!((backups[0].size, backups[0].is_good()), (Some(1), true));
     // rsnapshot has no date in its names, and gives the newest folder its time.
     fs::rename(&path, folder.path().join("days/daily.0")).unwrap();
     assert_eq!(read(folder.path(), "{newest-in: /days, name: daily.0}").unwrap()[0].finished, Timestamp::UNIX_EPOCH);
@@ -177,10 +184,9 @@ fn the_folder_that_changed_last_is_read_first() {
 fn a_folder_that_takes_long_is_not_read_again_at_once() {
     let folder = tempfile::tempdir().unwrap();
     write(&folder.path().join("dumps/a"), "1", 1000);
-    let config = Config { path: folder.path().join("dumps"), ..config("newest-in: /dumps").unwrap() };
-    let mut files = Files { config, budget: ALL, last: None };
-    files.read(at(NOON)).unwrap();
-    files.last.as_mut().unwrap().2 = Duration::from_secs(60);
+    let mut files = open(folder.path(), "newest-in: /dumps");
+    let first = files.read(at(NOON)).unwrap();
+    files.last = Some((first, gjallarhorn_service::Timestamp::now(), Duration::from_secs(60)));
     write(&folder.path().join("dumps/b"), "1", 2000);
     assert_eq!(files.read(at(NOON)).unwrap().items[""].backups.len(), 1);
     files.last.as_mut().unwrap().2 = Duration::ZERO;

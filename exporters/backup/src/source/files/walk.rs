@@ -55,6 +55,7 @@ pub(super) fn walk(
             seen += 1;
             match entry.and_then(look) {
                 Ok(Some((entry, metadata))) if recursive && metadata.is_dir() => {
+                    visit(&entry, &metadata);
                     if folders.len() < MOST_FOLDERS {
                         folders.push((changed(&metadata), entry.path()));
                     } else {

@@ -8,10 +8,15 @@ use super::*;
 
 const NOW: &str = "2026-12-18T12:00:00Z";
 
-fn read(server: &Fake, keys: &str) -> Result<Vec<(i64, Option<u64>)>, Failure> {
+fn reading(server: &Fake, keys: &str) -> Result<Reading, Failure> {
     let config: Config = parse("s3", &format!("bucket: s3:{}/dumps\n{keys}", server.url)).unwrap();
-    let paths = Paths { root: "/".into(), state: "/".into(), target: "dumps".into() };
-    let reading = config.open(&paths).read(NOW.parse().unwrap())?;
+    let state = tempfile::tempdir().unwrap();
+    let paths = Paths { root: "/".into(), state: state.path().into(), target: "dumps".into() };
+    config.open(&paths).read(NOW.parse().unwrap())
+}
+
+fn read(server: &Fake, keys: &str) -> Result<Vec<(i64, Option<u64>)>, Failure> {
+    let reading = reading(server, keys)?;
     Ok(reading.items[""].backups.iter().map(|backup| (backup.finished.as_second(), backup.size)).collect())
 }
 
@@ -31,7 +36,7 @@ fn bucket(objects: &'static [(&'static str, u64, &'static str)]) -> Fake {
 }
 
 fn prefixes(server: &Fake) -> Vec<String> {
-    let prefix = |address: &String| address.split_once("prefix=").unwrap().1.replace("%2F", "/");
+    let prefix = |address: &String| address.split_once("prefix=").unwrap_or_default().1.replace("%2F", "/");
     server.targets().iter().map(prefix).collect()
 }
 
@@ -45,8 +50,9 @@ fn objects_are_backups_unless_they_are_too_small_or_something_else() {
     ]);
     let keys = "prefix: pg/\nsuffix: .dump";
     assert_eq!(read(&server, keys).unwrap(), [(60, Some(5000)), (120, Some(0))]);
+    assert_eq!(read(&server, "prefix: pg/").unwrap(), [(60, Some(5000)), (120, Some(0))]);
     assert_eq!(read(&server, &format!("{keys}\nmin-size: 4KiB")).unwrap(), [(60, Some(5000))]);
-    assert_eq!(prefixes(&server), ["pg/", "pg/"]);
+    assert_eq!(prefixes(&server), ["pg/", "pg/", "pg/"]);
 }
 
 #[test]
@@ -72,6 +78,56 @@ fn only_the_period_of_the_newest_good_backup_and_the_one_before_it_are_read() {
     );
     assert_eq!(prefixes(&server).len(), MOST_PERIODS);
     assert_eq!(read(&server, "").unwrap(), []);
+}
+
+#[test]
+fn wildcards_stand_wherever_a_name_is_given() {
+    let server = bucket(&[
+        ("pg/odin/db-1.sql.gz", 5000, "1970-01-01T00:01:00Z"),
+        ("pg/odin/db-2.sql.gz", 20, "1970-01-01T00:02:00Z"),
+        ("pg/odin/db-2.sql.gz.part", 4000, "1970-01-01T00:03:00Z"),
+        ("pg/odin/media.tar", 9000, "1970-01-01T00:04:00Z"),
+    ]);
+    for keys in ["prefix: pg/*/db-", "prefix: pg/odin/db-*.gz", "suffix: '*.sql.*'", "name: db-*", "name: pg/*/db-?.*"]
+    {
+        assert_eq!(read(&server, keys).unwrap(), [(60, Some(5000)), (120, Some(0))], "{keys}");
+    }
+    assert_eq!(prefixes(&server)[..2], ["pg/", "pg/odin/db-"]);
+    let notes = reading(&server, "name: shop-*").unwrap().notes;
+    assert!(notes[0].contains("The bucket has: pg/odin/media.tar, "), "{notes:?}");
+}
+
+#[test]
+fn a_dated_folder_is_one_backup() {
+    let server = bucket(&[
+        ("home/2026-12-15/etc/hosts", 10, "2026-12-15T02:00:00Z"),
+        ("home/2026-12-15/photo.jpg", 5000, "2026-12-15T02:00:01Z"),
+        ("home/2026-12-16/etc/hosts", 10, "2026-12-16T02:00:01Z"),
+        ("home/2026-12-16/photo.jpg", 5000, "2026-12-16T02:00:00Z"),
+        ("home/2026-12-17/", 0, "2026-12-17T02:00:00Z"),
+        ("home/2026-12-17/backup.log", 4000, "2026-12-17T02:00:00Z"),
+        // The upload goes on.
+        ("home/2026-12-18/etc/hosts", 10, "2026-12-18T11:59:00Z"),
+    ]);
+    let reading = reading(&server, "prefix: home/").unwrap();
+    let found: Vec<_> = reading.items[""].backups.iter().map(|backup| (backup.files, backup.size)).collect();
+    assert_eq!(found, [(Some(2), Some(5010)), (Some(2), Some(5010)), (Some(0), Some(0))]);
+    assert_eq!(reading.notes, ["Still being written: home/2026-12-18"]);
+}
+
+#[test]
+fn the_dumps_of_a_bucket_are_parts() {
+    let server = bucket(&[
+        ("2026-12-16/shop.sql.gz", 900_000, "2026-12-16T02:00:00Z"),
+        ("2026-12-16/wiki.sql.gz", 500, "2026-12-16T02:05:00Z"),
+        ("2026-12-17/shop.sql.gz", 900_000, "2026-12-17T02:00:00Z"),
+        ("2026-12-17/wiki.sql.gz", 500, "2026-12-17T02:05:00Z"),
+        ("2026-12-18/shop.sql.gz", 900_000, "2026-12-18T02:00:00Z"),
+        ("2026-12-18/wiki.sql.gz", 20, "2026-12-18T02:05:00Z"),
+    ]);
+    let last = reading(&server, "").unwrap().items[""].backups[2].parts.clone().unwrap();
+    let parts: Vec<_> = last.iter().map(|(name, part)| (name.as_str(), part.size)).collect();
+    assert_eq!(parts, [("*/shop.sql", Some(900_000)), ("*/wiki.sql", Some(0))]);
 }
 
 #[test]
