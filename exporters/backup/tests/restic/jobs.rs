@@ -79,7 +79,7 @@ fn a_job_for_the_folder_above_replaces_another_only_if_it_has_its_files() {
     let items = repository.items();
     let kept = items.iter().filter(|(name, _)| name.ends_with("/photos"));
     let kept: Vec<_> = kept.map(|(name, item)| (name.split(':').next().unwrap(), item.may_be_replaced)).collect();
-    assert_eq!(kept, [("exclude", false), ("exclude-file", false), ("iexclude", false), ("old", true)]);
+    assert_eq!(kept, [("exclude-file", false), ("exclude", false), ("iexclude", false), ("old", true)]);
 }
 
 #[test]

@@ -220,8 +220,17 @@ fn many_snapshots_are_as_restic_lists_them() {
     let (expected, now) = (repository.expected(), modified(&repository.path("r/locks")));
     assert_eq!(expected.values().map(Vec::len).sum::<usize>(), 12 << doublings);
     let reading = repository.read(PASSWORD, now).unwrap();
-    let items = reading.items.into_iter().map(|(name, item)| (name, item.backups)).collect();
-    assert!(sorted(items) == expected, "{} items differ from those of restic", expected.len());
+    assert!(reading.items.keys().eq(expected.keys()), "{:?}", reading.items.keys());
+    // Of many backups the model gets the first, the last and their number.
+    let past = |backups: &[Backup]| -> Vec<Timestamp> {
+        backups.iter().map(Backup::data_time).filter(|time| *time <= now).collect()
+    };
+    for (name, item) in &reading.items {
+        let (read, listed) = (past(&item.backups), past(&expected[name]));
+        let count = item.count.unwrap_or(read.len());
+        assert_eq!((read.first(), read.last(), count), (listed.first(), listed.last(), listed.len()), "{name}");
+        assert!(item.backups.last().is_some_and(|last| expected[name].contains(last)), "{name}");
+    }
 }
 
 #[test]
