@@ -39,14 +39,9 @@ impl Stage {
     }
 }
 
-/// A dataset with snapshots so many hours before noon, on a pool in such a state.
-pub(crate) fn snapshots(hours_ago: &[i64], pool: &str) -> Box<dyn Source> {
-    let kernel = Fake::new(&["tank/data"]);
-    for hours in hours_ago {
-        kernel.snapshot("tank/data", &format!("autosnap_2026-12-18_{hours}_daily"), *hours);
-    }
-    kernel.set_state("tank", pool);
-    Box::new(Reader::new(parse("zfs", "dataset: tank/data").unwrap(), Ok(kernel.datasets())))
+/// A target that reads a fake kernel.
+pub(crate) fn source(kernel: &Fake, config: &str) -> Box<dyn Source> {
+    Stage::new(kernel, config).reader
 }
 
 /// Each item: its name, the number of its snapshots, the age of the newest one in hours, and the hours between two.
