@@ -10,6 +10,7 @@ use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use gjallarhorn_metrics::Snapshot;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::Poll;
@@ -77,8 +78,8 @@ struct Known {
     datasets: Option<(Timestamp, Vec<Dataset>)>,
     file_systems: FileSystems,
     memory: Memory,
-    /// When the samples were made; `None` if something was read since.
-    judged: Option<Timestamp>,
+    /// The samples and when they were made; `None` if something was read since.
+    judged: Option<(Timestamp, Snapshot)>,
 }
 
 impl Coverage {
@@ -191,10 +192,10 @@ impl Coverage {
     /// Puts the samples beside those of the targets, as an item of their source.
     pub(crate) fn show(&self, source: &str, now: Timestamp) {
         let mut known = lock(&self.known);
-        if known.judged.is_none_or(|judged| now.since(judged) >= JUDGED_FOR) {
-            self.results.put(source, "coverage", now, report::samples(&self.rows(&mut known, now)));
-            known.judged = Some(now);
-        }
+        let young = known.judged.take().filter(|(judged, _)| now.since(*judged) < JUDGED_FOR);
+        let (judged, samples) = young.unwrap_or_else(|| (now, report::samples(&self.rows(&mut known, now))));
+        self.results.put(source, "coverage", now, samples.clone());
+        known.judged = Some((judged, samples));
     }
 
     /// Writes the state file if something in it has changed.

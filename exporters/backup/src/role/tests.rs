@@ -168,6 +168,23 @@ fn a_store_that_cannot_be_used_and_a_phase_that_is_not_known_are_shown_beside_th
 }
 
 #[test]
+fn the_claims_are_on_every_page_until_their_list_is_too_old() {
+    let claim = r#"{"items": [{"metadata": {"name": "db", "namespace": "home", "uid": "1", "creationTimestamp": "2026-01-01T00:00:00Z"},
+        "spec": {"volumeName": "one"}, "status": {"phase": "Bound"}}]}"#;
+    let server = ApiServer::with(&[("/persistentvolumeclaims", claim), ("/persistentvolumes", r#"{"items": []}"#)]);
+    let folder = tempfile::tempdir().unwrap();
+    let stage = stage(folder.path(), &format!("coverage: {{kubeconfig: {}}}", server.kubeconfig(folder.path())));
+    stage.rounds(at(NOON));
+    let line =
+        "backup_data_state{type=\"claim\",data=\"home/db\",state=\"none\",reason=\"not-included\",target=\"\"} 1\n";
+    assert_eq!(
+        [0, 15, 30, 600, 3600].map(|later| stage.page(at(NOON + later)).contains(line)),
+        [true, true, true, true, false]
+    );
+    assert!(stage.role.explain(at(NOON)).contains("\nNO COPY         home/db\n"));
+}
+
+#[test]
 fn a_key_of_pings_that_is_no_secret_is_refused_with_the_way_out() {
     let folder = tempfile::tempdir().unwrap();
     let key = folder.path().join("key");

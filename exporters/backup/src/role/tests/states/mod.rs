@@ -64,7 +64,8 @@ fn page(kind: &'static str, prepare: Prepare, state: &State) -> Option<Page> {
             target.source = Mutex::new(source);
         }
         // It has been expected for three days.
-        target.state = Mutex::new((TargetState::remembered(records, &target.plan, utc(at(NOON - 3 * DAY))), None));
+        target.state =
+            Mutex::new((Arc::new(TargetState::remembered(records, &target.plan, utc(at(NOON - 3 * DAY)))), None));
         let stage = Stage::new(role);
         stage.rounds(at(if state.backups.is_empty() { NOON - 3 * DAY } else { now }));
         stage.rounds(at(now));
@@ -72,7 +73,7 @@ fn page(kind: &'static str, prepare: Prepare, state: &State) -> Option<Page> {
         let health =
             format!("gjallarhorn_source_state{{role=\"backup\",source=\"{kind}\",item=\"x\",state=\"{word}\"}} 1\n");
         page = Some(Page { text: stage.page(at(now)) + &health, explained: stage.role.explain(at(now)) });
-        records = stage.role.targets[0].state().0.records;
+        records = stage.role.targets[0].state().0.records.clone();
     }
     page
 }
