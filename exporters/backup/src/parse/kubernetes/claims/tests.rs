@@ -43,7 +43,7 @@ fn each_provisioner_says_where_the_data_is() {
         ),
         (csi("zfs.csi.openebs.io", json!({})), Volume::Other),
         (csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/tank/", "subdir": "pvc-7"})), nfs("/tank/pvc-7")),
-        (csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/", "subDir": "home/a"})), nfs("/home/a")),
+        (csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/", "subDir": "media/a"})), nfs("/media/a")),
         (csi("nfs.csi.k8s.io", json!({"server": "nas", "share": "/tank"})), nfs("/tank")),
         (csi("driver.longhorn.io", json!({"share": "true"})), Volume::Other),
     ] {
