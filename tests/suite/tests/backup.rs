@@ -3,6 +3,7 @@
 
 #![expect(clippy::disallowed_methods, reason = "files are made for a backup, and a page is read for its commands")]
 
+mod cluster;
 mod kopia;
 mod kubernetes;
 mod minio;

@@ -1,17 +1,9 @@
 #!/bin/bash
-# Objects of a cluster as Velero, CronJobs and the CSI snapshot controller leave them behind. Runs where `kubectl` is the
-# administrator's. NOW: the time, in seconds since 1970.
-set -euo pipefail
-ago() { date -u -d "@$((NOW - $1 * 3600))" +%FT%TZ; } # HOURS
-uid() { kubectl -n "$1" get "$2" -o 'jsonpath={.metadata.uid}'; }
+# Objects of a cluster as Velero, CronJobs and the CSI snapshot controller leave them behind. Runs after cluster-objects.sh.
 status() { kubectl -n home patch "$1" --subresource=status --type=merge -p "{\"status\": $2}"; }
 
 # Velero's objects have no subresource for their status.
 kubectl apply --server-side -f - <<END
-{apiVersion: v1, kind: Namespace, metadata: {name: velero}}
----
-{apiVersion: v1, kind: Namespace, metadata: {name: home}}
----
 apiVersion: velero.io/v1
 kind: Schedule
 metadata: {name: nightly, namespace: velero}

@@ -1,51 +1,25 @@
-//! The backups of a cluster, with a real API server, the real definitions of Velero's objects and of VolumeSnapshots, and exactly the
-//! rights of `deploy/kubernetes/backup-rbac.yaml`. Only `make prove` runs this.
+//! The backups of a cluster, read from a real API server. Only `make prove` runs this.
 
 use std::fmt::Write as _;
 
-use gjallarhorn_rig::kubernetes::ApiServer;
-use gjallarhorn_rig::wait::{unix_now, until};
 use gjallarhorn_suite::contract::golden;
 
+use super::cluster::{KUBECONFIG, Node, rights};
 use super::*;
 
-const RIGHTS: &str = "deploy/kubernetes/backup-rbac.yaml";
-/// Where an administrator's kubeconfig is on a node of k3s. The test has that of the service account there.
-const KUBECONFIG: &str = "etc/rancher/k3s/k3s.yaml";
-
-/// A node of a cluster with backups of every kind. The exporter looks at `root` instead of this machine.
-struct Node {
-    server: ApiServer,
-    root: PathBuf,
-    now: u64,
-}
+const VELERO: &str = "backup: {targets: {cluster: {velero: {kubeconfig: KUBECONFIG}}}}";
+const ALL_KINDS: &str = "
+backup:
+  targets:
+    cluster: {velero: {kubeconfig: KUBECONFIG}}
+    dumps: {cronjobs: {selector: backup=yes, kubeconfig: KUBECONFIG}}
+    snapshots: {volumesnapshots: {kubeconfig: KUBECONFIG}, every: 24h}
+";
 
 impl Node {
-    fn start() -> Result<Self> {
-        let (server, now) = (ApiServer::start()?, unix_now());
-        server.define_backups()?;
-        server.shell(&format!("NOW={now}\n{}", include_str!("cluster.sh")))?;
-        server.apply(&fs::read_to_string(checkout().join(RIGHTS))?)?;
-        server.shell(&kubeconfig_as_documented()?)?;
-        let root = server.folder().join("root");
-        for folder in ["etc/rancher/k3s", "etc/systemd", "usr/lib/systemd", "run/systemd"] {
-            fs::create_dir_all(root.join(folder))?;
-        }
-        fs::rename(server.folder().join("kubeconfig"), root.join(KUBECONFIG))?;
-        Ok(Self { server, root, now })
-    }
-
-    /// Runs the exporter to its end.
-    fn exporter(&self, verb: &[&str]) -> Result<String> {
-        let program =
-            Program::new("exporter", program("gjallarhorn-exporter")?).args(verb).arg("--root").arg(&self.root);
-        let program = program.arg("--config").arg(self.root.join("exporter.yaml"));
-        program.arg("--state-dir").arg(self.root.join("state")).run(DEFAULT_TIMEOUT)
-    }
-
     /// Puts into the configuration what `discover backup` prints, and does what it says there.
     fn configure_as_proposed(&self) -> Result<()> {
-        fs::write(self.root.join("exporter.yaml"), "{}")?;
+        self.configure("{}")?;
         let found = self.exporter(&["discover", "backup"])?;
         let commands: Vec<&str> = found
             .lines()
@@ -54,8 +28,31 @@ impl Node {
         assert_eq!(commands, ["kubectl -n home label cronjob postgres-dump backup=yes"], "{found}");
         self.server.shell(&commands.join("\n"))?;
         // The exporter reads this file on the machine itself.
-        let found = found.replace(&format!("/{KUBECONFIG}"), &self.root.join(KUBECONFIG).display().to_string());
-        Ok(fs::write(self.root.join("exporter.yaml"), found)?)
+        self.configure(&found.replace(&format!("/{KUBECONFIG}"), "KUBECONFIG"))
+    }
+
+    /// The labels of the series of each family that are not 0, in one reading.
+    fn series<const N: usize>(&self, families: [&str; N]) -> Result<[Vec<String>; N]> {
+        let page = self.exporter(&["once", "--role", "backup"])?.replace('"', "");
+        Ok(families.map(|family| {
+            let samples =
+                page.lines().filter_map(|line| line.strip_prefix(family)?.strip_prefix('{')?.split_once("} "));
+            samples.filter(|(_, value)| *value != "0").map(|(labels, _)| labels.to_owned()).collect()
+        }))
+    }
+
+    /// The volumes that are not in their newest backup.
+    fn faulty_parts(&self) -> Result<Vec<String>> {
+        let [parts] = self.series(["backup_part_state"])?;
+        let parts = parts.iter().filter_map(|labels| Some(labels.split_once("part=")?.1));
+        Ok(parts.filter(|part| !part.ends_with("present")).map(|part| part.replace(",state=", " ")).collect())
+    }
+
+    /// Applies rights, and waits until `explain` has these words or has them no more.
+    fn allow(&self, rights: &str, words: &str, are_shown: bool) -> Result<()> {
+        self.server.apply(rights)?;
+        let is_done = || (self.exporter(&["explain", "backup"]).ok()?.contains(words) == are_shown).then_some(());
+        until(words, DEFAULT_TIMEOUT, is_done)
     }
 
     /// The page of the exporter with times as whole hours before or after now.
@@ -63,7 +60,11 @@ impl Node {
         let mut out = String::new();
         let text = self.exporter(&["once", "--role", "backup"])?;
         // Of the four outcomes of a backup, the one that it had.
-        let is_shown = |line: &&str| line.starts_with("backup_") && !(line.contains("result=") && line.ends_with(" 0"));
+        let is_shown = |line: &&str| {
+            line.starts_with("backup_")
+                && !line.starts_with("backup_data_")
+                && !(line.contains("result=") && line.ends_with(" 0"))
+        };
         for line in text.lines().filter(is_shown) {
             let (series, value) = line.rsplit_once(' ').context("a sample has a value")?;
             let value: f64 = value.parse()?;
@@ -78,39 +79,123 @@ impl Node {
     }
 }
 
-/// The commands of the manual that make a kubeconfig for the service account.
-fn kubeconfig_as_documented() -> Result<String> {
-    let page = fs::read_to_string(checkout().join("docs/backup/kubernetes.md"))?;
-    let (_, page) = page.split_once("**A kubeconfig for the service account**").context("the manual names it")?;
-    let lines = page.lines().skip_while(|line| !line.starts_with("      "));
-    Ok(lines.map_while(|line| line.strip_prefix("      ")).collect::<Vec<_>>().join("\n"))
-}
-
 #[test]
 #[ignore = "needs a Kubernetes API server"]
 fn the_backups_of_a_cluster_are_read_with_exactly_the_documented_rights() -> Result<()> {
     let node = Node::start()?;
+    node.run(include_str!("cluster.sh"))?;
     node.configure_as_proposed()?;
     let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
     let folder = checkout().join("tests/suite/tests/backup");
     let page = node.page()?;
     assert_eq!(golden::compare(&folder, "cluster.txt", &page, write)?, None, "{page}");
 
-    let rights = fs::read_to_string(checkout().join(RIGHTS))?;
+    let rights = rights()?;
     let lists = rights.lines().filter_map(|line| line.trim().strip_prefix("resources: [")?.strip_suffix(']'));
     let resources: Vec<&str> = lists.flat_map(|list| list.split(", ")).collect();
-    assert!(resources.len() > 7, "{resources:?}");
+    assert!(resources.len() > 9, "{resources:?}");
     for resource in resources {
         // As if this one had been forgotten.
         let fewer = ["[", " "].iter().fold(rights.clone(), |text, before| {
             text.replace(&format!("{before}{resource}"), &format!("{before}nothing"))
         });
-        node.server.apply(&fewer)?;
-        let advice = format!("resources: [{resource}], verbs: [get, list]");
-        until(&advice, DEFAULT_TIMEOUT, || {
-            node.exporter(&["explain", "backup"]).ok()?.contains(&advice).then_some(())
-        })?;
+        node.allow(&fewer, &format!("resources: [{resource}], verbs: ["), true)?;
     }
     node.server.apply(&rights)?;
     until("the same page as before", DEFAULT_TIMEOUT, || node.page().ok().filter(|now| *now == page)).map(drop)
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn a_volume_that_drops_out_of_its_backup_is_named_also_without_the_right_to_list_claims() -> Result<()> {
+    let node = Node::start()?;
+    node.configure(VELERO)?;
+    node.run(
+        "{ claim home/photos zfs tank/k8s/pvc-1; claim home/mail local /var/openebs/local/pvc-2
+           location http://nas:9000; schedule nightly '0 2 * * *'; backup nightly 9; backup nightly 8; } | apply
+         for name in nightly-9 nightly-8; do
+           data_upload $name home/photos 20000000000 7000000000; pod_volume_backup $name home/mail 1000000000
+         done | apply",
+    )?;
+    let [results, parts] = node.series(["backup_last_result", "backup_part_state"])?;
+    assert_eq!((results, parts.len()), (vec!["target=cluster,item=nightly,result=ok".to_owned()], 2));
+    for (night, expected) in [
+        ("backup nightly 7 | apply; data_upload nightly-7 home/photos 20000000000 | apply", &["home/mail missing"][..]),
+        (
+            "backup nightly 6 | apply; { data_upload nightly-6 home/photos 0; pod_volume_backup nightly-6 home/mail 0; } | apply",
+            &["home/mail empty", "home/photos empty"],
+        ),
+        ("backup nightly 5 'warnings: 2' | apply", &["home/mail missing", "home/photos missing"]),
+        // The backups that had them expire.
+        (
+            "kubectl -n velero delete backup nightly-9 nightly-8 nightly-7",
+            &["home/mail missing", "home/photos missing"],
+        ),
+    ] {
+        node.run(night)?;
+        assert_eq!(node.faulty_parts()?, expected, "{night}");
+    }
+    let text = node.exporter(&["explain", "backup"])?;
+    assert!(text.contains("nightly-5 has 2 warnings: `velero backup describe nightly-5`"), "{text}");
+
+    let (all, note) = (rights()?, "PersistentVolumeClaims may not be listed");
+    node.allow(&all.replace("[persistentvolumeclaims, persistentvolumes]", "[nothing]"), note, true)?;
+    node.run("delete_claim home/mail")?;
+    assert_eq!(node.faulty_parts()?, ["home/mail missing", "home/photos missing"]);
+    let [states] = node.series(["gjallarhorn_source_state"])?;
+    assert!(states.iter().any(|labels| labels.contains("source=velero") && labels.ends_with("state=ok")), "{states:?}");
+    node.allow(&all, note, false)?;
+    assert_eq!(node.faulty_parts()?, ["home/photos missing"]);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn only_the_snapshots_of_a_claim_that_still_exists_are_lost() -> Result<()> {
+    let node = Node::start()?;
+    node.configure(ALL_KINDS)?;
+    node.run(
+        r#"{ claim home/photos zfs tank/pvc-1; claim home/shop zfs tank/pvc-2; cronjob dump @daily
+             location http://nas:9000; schedule nightly @daily; backup nightly 2; } | apply
+           take_snapshot home/photos 2; take_snapshot home/shop 2
+           kubectl -n home patch cronjob dump --subresource=status --type=merge -p "{\"status\": {\"lastSuccessfulTime\": \"$(ago 2)\"}}""#,
+    )?;
+    let families = ["backup_last_success_timestamp_seconds", "backup_lost_total", "backup_removed_timestamp_seconds"];
+    assert_eq!(node.series(families)?.map(|series| series.len()), [4, 0, 0]);
+    node.run(
+        "kubectl -n home delete cronjob/dump volumesnapshot/photos volumesnapshot/shop; delete_claim home/shop
+         kubectl -n velero delete schedule nightly; { cronjob dump @daily; schedule daily @daily; } | apply",
+    )?;
+    let [good, lost, removed] = node.series(families)?;
+    assert_eq!(lost, ["target=snapshots,item=home/photos"]);
+    assert_eq!(removed, ["target=cluster,item=nightly", "target=snapshots,item=home/shop"]);
+    assert_eq!(good, ["target=cluster,item=none", "target=dumps,item=home/dump"]);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn every_schedule_that_kubernetes_accepts_is_read() -> Result<()> {
+    let node = Node::start()?;
+    node.configure("backup: {targets: {dumps: {cronjobs: {selector: backup=yes, kubeconfig: KUBECONFIG}}}}")?;
+    let entries = "* ? 0 1 7 01 +1 1-5 5-1 */2 ?/2 1/2 0/6 1-5/2 */100 */0 *-3 1,,2 ,1 1,* */2,1 L 1#2 mon MON-fri/2 jan/3 monday";
+    let in_field = |entry: &str, field: usize| {
+        let mut fields = ["0", "3", "*", "*", "*"];
+        fields[field] = entry;
+        fields.join(" ")
+    };
+    let mut all: Vec<String> =
+        entries.split(' ').flat_map(|entry| (0..5).map(move |field| in_field(entry, field))).collect();
+    all.extend("yearly annually monthly weekly daily midnight hourly reboot".split(' ').map(|word| format!("@{word}")));
+    all.extend("1.5h .5h 1h30m +2h 90000ms 1d 5".split(' ').map(|duration| format!("@every {duration}")));
+    let objects = all.iter().enumerate().map(|(number, times)| format!("cronjob n{number} '{times}'"));
+    // Those that it refuses are not created.
+    node.run(&format!("{{ {}; }} | apply || true", objects.collect::<Vec<_>>().join("; ")))?;
+    let accepted = node.run("kubectl -n home get cronjobs -o name")?.lines().count();
+    assert!((90..all.len() - 30).contains(&accepted), "{accepted} of {}", all.len());
+    let [states, intervals] = node.series(["gjallarhorn_source_state", "backup_expected_interval_seconds"])?;
+    let is_read = states.iter().any(|labels| labels.contains("source=cronjobs") && labels.ends_with("state=ok"));
+    assert!(is_read, "{}", node.exporter(&["explain", "backup"])?);
+    assert_eq!(intervals.len(), accepted);
+    Ok(())
 }
