@@ -1,5 +1,6 @@
 //! Snapshots of kopia, as a kopia server describes them. The repository itself is not read.
 
+use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::path::PathBuf;
 
@@ -16,7 +17,7 @@ use super::store::Access;
 use super::store::http::{Http, REDIRECT};
 use super::store::place::{host_of, storage_at};
 use super::{Open, Paths, Source};
-use crate::model::{Reading, Storage};
+use crate::model::{Backup, Content, Reading, Storage};
 use crate::parse::kopia::{Repository, Sources, Status};
 
 /// The list of snapshot sources. Only the control user may read it without a login page.
@@ -38,7 +39,12 @@ impl Open for Config {
     fn open(&self, _paths: &Paths) -> Box<dyn Source> {
         let credentials_file = Some(self.credentials_file.clone());
         let access = Access { credentials_file, ca_file: self.ca_file.clone(), region: None };
-        Box::new(Kopia { url: self.location(), http: Http::new(self.ca_file.clone()), access })
+        Box::new(Kopia {
+            url: self.location(),
+            http: Http::new(self.ca_file.clone()),
+            access,
+            contents: BTreeMap::new(),
+        })
     }
 
     fn location(&self) -> String {
@@ -49,6 +55,8 @@ impl Open for Config {
 struct Kopia {
     url: String,
     access: Access,
+    /// By item, what its last good snapshot holds: the server names only the newest, which may be a checkpoint.
+    contents: BTreeMap<String, Vec<Content>>,
     http: Http,
 }
 
@@ -57,7 +65,15 @@ impl Source for Kopia {
         let sources: Sources = self.get(SOURCES)?;
         // Only coverage needs it, and can do without.
         let storage = self.get(STATUS).map_or(Storage::Unknown, |status| self.storage(&status));
-        Ok(sources.reading_at(&TimeZone::system(), now, &storage))
+        let mut reading = sources.reading_at(&TimeZone::system(), now, &storage);
+        let mut before = std::mem::take(&mut self.contents);
+        for (name, item) in &mut reading.items {
+            if (item.is_runs || !item.backups.is_empty()) && !item.backups.iter().any(Backup::is_good) {
+                item.contents = before.remove(name).unwrap_or_default();
+            }
+            self.contents.insert(name.clone(), item.contents.clone());
+        }
+        Ok(reading)
     }
 }
 
@@ -105,5 +121,44 @@ impl Kopia {
             self.access.credentials()?.ok_or_else(|| Failure::new(FailureKind::Absent, "read", "password"))?;
         let (user, password) = (credentials.get("KOPIA_USERNAME")?, credentials.get("KOPIA_PASSWORD")?);
         Ok(format!("Basic {}", BASE64_STANDARD.encode(format!("{}:{}", user.reveal(), password.reveal()))))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+    use std::sync::atomic::{AtomicBool, Ordering};
+
+    use super::*;
+    use crate::source::store::fake::{Fake, response};
+
+    #[test]
+    fn what_a_snapshot_holds_is_kept_while_the_next_one_runs() {
+        let is_running = Arc::new(AtomicBool::new(false));
+        let is_checkpoint = Arc::clone(&is_running);
+        let server = Fake::start(move |head| {
+            let sources = include_str!("../../fixtures/kopia/sources.json");
+            let body = match (head.contains(STATUS), is_checkpoint.load(Ordering::Relaxed)) {
+                (true, _) => {
+                    r#"{"storage": "filesystem", "description": "Repository in Filesystem: /tank/kopia"}"#.into()
+                }
+                (false, true) => sources.replace(r#""description": """#, r#""incomplete": "checkpoint""#),
+                (false, false) => sources.to_owned(),
+            };
+            response("200 OK", "", &body)
+        });
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("credentials");
+        std::fs::write(&file, "KOPIA_USERNAME=control\nKOPIA_PASSWORD=word\n").unwrap();
+        let credentials_file = SecretFile::new(file.display().to_string());
+        let config = Config { server: server.url.clone(), credentials_file, ca_file: None };
+        let mut source = config.open(&Paths { root: "/".into(), state: "/nowhere".into(), target: "cloud".into() });
+        let mut read =
+            || source.read("2026-12-22T20:00:00Z".parse().unwrap()).unwrap().items["root@odin:/srv/photos"].clone();
+        let complete = read();
+        assert_eq!(complete.contents[0].storage, Storage::Folder("/tank/kopia".into()));
+        is_running.store(true, Ordering::Relaxed);
+        let running = read();
+        assert_eq!((running.running_since.is_some(), running.contents), (true, complete.contents));
     }
 }

@@ -17,8 +17,8 @@ pub(super) fn is_past(backup: &Backup, now: Timestamp) -> bool {
 }
 
 /// An item with some of these backups, which are given oldest first.
-pub(super) fn item(backups: Vec<Backup>, now: Timestamp) -> Item {
-    let (past, future): (Vec<Backup>, Vec<Backup>) = backups.into_iter().partition(|backup| is_past(backup, now));
+pub(super) fn item(mut past: Vec<Backup>, now: Timestamp) -> Item {
+    let future: Vec<Backup> = past.extract_if(.., |backup| !is_past(backup, now)).collect();
     let mut chosen = choose(&past);
     let count = (chosen.len() < past.len()).then_some(past.len());
     chosen.extend(choose(&future));

@@ -28,7 +28,7 @@ pub(super) fn reading(all: &[Stored], config: &Config, locks: &Locks, now: Times
     groups.retain(|group, series| match newer.get(group) {
         // A job that still runs, and stores nothing, stays.
         Some((holds, other)) => *holds != Holds::Yes || last_time(series) >= last_time(&good_ones[other]),
-        None => good_ones.contains_key(group) || !is_only_a_failed_try(group, series, &good_ones),
+        None => good_ones.contains_key(group) || !is_only_a_failed_try(group, series, &good_ones, now),
     });
     notes.extend(grouping::advice(&groups, config.group_by.unwrap_or(GroupBy::USUAL)));
     notes.extend(groups.iter().find(|(_, series)| may_skip_unchanged(series, now)).map(|(group, _)| {
@@ -70,10 +70,11 @@ fn good<'a>(series: &Series<'a>, now: Timestamp) -> Series<'a> {
     series.iter().copied().filter(|stored| is_good(stored.backup())).collect()
 }
 
-/// Whether a group without a good snapshot was followed by one that names all its paths.
-fn is_only_a_failed_try(group: &Group, series: &Series, good: &Groups) -> bool {
+/// Whether a group without a good snapshot has ended, and was followed by one with its paths.
+fn is_only_a_failed_try(group: &Group, series: &Series, good: &Groups, now: Timestamp) -> bool {
     let mut others = good.iter().filter(|(other, _)| other.covers(group));
-    others.any(|(_, newer)| replaced::holds(series, group.paths(), newer, 0) == Holds::Yes)
+    (series.len() == 1 || is_quiet(series, now))
+        && others.any(|(_, newer)| replaced::holds(series, group.paths(), newer, 0) != Holds::No)
 }
 
 fn why_kept(holds: Holds, other: &Group) -> String {

@@ -107,10 +107,14 @@ fn is_in_time(series: &[&Stored], time: Timestamp) -> bool {
 pub(super) fn take_turns(good: &[&Stored]) -> bool {
     let Some(newest) = good.last() else { return false };
     let recent = good.iter().filter(|stored| newest.started.duration_since(stored.started) < RECENT * 5);
-    let mut jobs: Vec<_> = recent.map(|stored| (&stored.origin.host, &stored.origin.paths)).collect();
-    jobs.dedup();
-    let mut seen = BTreeSet::new();
-    jobs.into_iter().filter(|job| !seen.insert(*job)).collect::<BTreeSet<_>>().len() > 1
+    let returns = |mut jobs: Vec<(&str, &[String])>| {
+        jobs.dedup();
+        let mut seen = BTreeSet::new();
+        jobs.into_iter().filter(|job| !seen.insert(*job)).collect::<BTreeSet<_>>().len() > 1
+    };
+    // The host of a job may change at each run.
+    returns(recent.clone().map(|stored| ("", &*stored.origin.paths)).collect())
+        || returns(recent.map(|stored| (&*stored.origin.host, &*stored.origin.paths)).collect())
 }
 
 /// The folders in the newest snapshot of each set of host, paths and excludes.

@@ -112,12 +112,17 @@ fn letters(tag: &str) -> impl Iterator<Item = char> {
 /// Whether the last two of the series that ended first both differ by more than a fifth from the other's snapshots around them.
 fn sizes_differ(one: &Series, other: &Series) -> bool {
     let end = |series: &Series| series.last().map(|stored| stored.started);
-    let (ended, other) = if end(one) < end(other) { (one, other) } else { (other, one) };
-    ended.iter().rev().take(2).all(|stored| {
-        let next = other.partition_point(|other| other.started < stored.started);
-        let differs = |other: &&Stored| {
-            stored.size().zip(other.size()).is_some_and(|(a, b)| a.min(b) > 0 && a.abs_diff(b) > a.max(b) / 5)
-        };
-        other.iter().take(next + 1).skip(next.saturating_sub(1)).all(differs)
-    })
+    let (mut ended, mut other) =
+        if end(one) < end(other) { (one.clone(), other.clone()) } else { (other.clone(), one.clone()) };
+    // A job that begins to store nothing is still the same job.
+    for series in [&mut ended, &mut other] {
+        series.retain(|stored| stored.size() > Some(0));
+    }
+    !ended.is_empty()
+        && ended.iter().rev().take(2).all(|stored| {
+            let next = other.partition_point(|other| other.started < stored.started);
+            let differs =
+                |other: &&Stored| stored.size().zip(other.size()).is_some_and(|(a, b)| a.abs_diff(b) > a.max(b) / 5);
+            other.iter().take(next + 1).skip(next.saturating_sub(1)).all(differs)
+        })
 }

@@ -100,3 +100,13 @@ fn the_contents_are_the_newest_folders_of_each_job_and_what_older_snapshots_had(
         ["/srv -photos 2 true", "/home - 5 true", "/srv - 50 false", "/opt - 500 false"]
     );
 }
+
+#[test]
+fn a_job_that_stores_nothing_is_replaced_only_when_it_has_ended() {
+    for (days, is_replaced) in [(0..3, false), (5..8, true)] {
+        let mut watched = Watched::new();
+        watched.nightly(days, &json!({"paths": ["/srv/photos"], "size": 0}));
+        watched.add(1, &json!({}));
+        assert_eq!(watched.read("").replaced.contains(PHOTOS), is_replaced);
+    }
+}
