@@ -155,7 +155,7 @@ fn retry_at(delivery: &DeliveryState, target_state: &TargetState) -> Timestamp {
 fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> Option<Pending> {
     let severity = group.severity();
     if severity == Severity::Info && !group.is_notice() {
-        return Some(info_digest(group, policy));
+        return Some(info_digest(group.opened_at, policy));
     }
     let fired_before_target = severity == Severity::Warning && group.started_at() < target_state.added_at;
     let settled_at =
@@ -171,21 +171,22 @@ fn resolved_before_sent(group: &Group, policy: &Policy) -> Option<Pending> {
         return None;
     }
     if group.peak_severity == Severity::Info && !group.is_notice() {
-        return Some(info_digest(group, policy));
+        return Some(info_digest(group.opened_at, policy));
     }
     let pending = Pending::new(Kind::ResolvedLate, group.peak_severity, group.opened_at);
     Some(Pending { main_message: true, ..pending })
 }
 
-fn info_digest(group: &Group, policy: &Policy) -> Pending {
-    let ready_at = group.opened_at.after(policy.info_every);
-    Pending { ready_at, ..Pending::new(Kind::Digest(Digest::Infos), Severity::Info, group.opened_at) }
+fn info_digest(since: Timestamp, policy: &Policy) -> Pending {
+    let ready_at = since.after(policy.info_every);
+    Pending { ready_at, ..Pending::new(Kind::Digest(Digest::Infos), Severity::Info, since) }
 }
 
-/// Info alerts that the target was not sent yet.
+/// Info alerts that the target was not sent yet. They are collected from the first of them on, however old their group is.
 fn new_infos(group: &Group, delivery: &DeliveryState, policy: &Policy) -> Option<Pending> {
-    let has_new = !group.is_inhibited() && !group.unsent_alerts(delivery.sent_revision).is_empty();
-    has_new.then(|| info_digest(group, policy))
+    let unsent: BTreeSet<_> = group.unsent_alerts(delivery.sent_revision).into_iter().collect();
+    let first = group.alerts.iter().filter(|alert| unsent.contains(&alert.key)).map(|alert| alert.changed_at).min();
+    first.filter(|_| !group.is_inhibited()).map(|since| info_digest(since, policy))
 }
 
 /// The group still fires, and the target was sent a message about it.

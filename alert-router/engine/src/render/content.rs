@@ -20,7 +20,7 @@ const MAX_TIMELINE: usize = 8;
 /// The most facts that are shown.
 const MAX_FACTS: usize = 5;
 /// The longest description or action, in UTF-16 units.
-const MAX_SENTENCE: usize = 600;
+pub(super) const MAX_SENTENCE: usize = 600;
 
 /// The description of a stale group.
 const STALE: &str = "Nobody knows whether this still fires. It may be silenced, or Alertmanager was set up anew.";
@@ -213,7 +213,7 @@ pub(super) struct AlertList {
 
 impl AlertList {
     /// Adds alerts of one group. Each gets a line that differs from the others.
-    fn add(&mut self, alerts: &[&TrackedAlert]) {
+    pub(super) fn add(&mut self, alerts: &[&TrackedAlert]) {
         let texts: Vec<String> = alerts.iter().map(|alert| describe::full_text(alert)).collect();
         let lines = describe::distinct_lines(alerts, &texts, MAX_TEXT);
         for ((alert, text), line) in alerts.iter().zip(&texts).zip(lines) {

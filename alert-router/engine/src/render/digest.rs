@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use super::content::{self, Content};
 use super::line::{self, CLOSED, RESOLVED, UNKNOWN};
-use super::links;
+use super::{infos, links};
 use crate::describe::{self, MAX_TEXT};
 use crate::names::GroupId;
 use crate::notification::{Digest, Notification};
@@ -35,11 +35,11 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
                 Digest::Held => held(alerts, &groups, notification.at, policy),
                 _ => count(kind, alerts, &groups),
             };
-            (title(kind, alerts, &groups), first_line(&delay, &count, &groups, notification.can.attach))
+            (title(kind, alerts, &groups), first_line(&delay, &count, &first_subject(&groups), notification.can.attach))
         }
     };
     let mark = mark(&groups, severity);
-    Content {
+    let all = Content {
         line: line::with_mark(mark, &text),
         is_grey: [UNKNOWN, CLOSED].contains(&mark),
         subject: title.clone(),
@@ -56,7 +56,8 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
         footer: format!("{} groups", groups.len()),
         title,
         ..Content::default()
-    }
+    };
+    if kind == Digest::Infos { infos::only_new(all, &sorted, policy, notification) } else { all }
 }
 
 /// The mark of the worst group. `severity` is the highest of those that are open.
@@ -138,12 +139,15 @@ fn count(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
 }
 
 /// `137 alerts in 2 min, 12 critical. First: odin: unreachable. Full list attached`.
-fn first_line(delay: &str, count: &str, groups: &[&Group], attached: bool) -> String {
+pub(super) fn first_line(delay: &str, count: &str, first: &str, attached: bool) -> String {
     let (before, after) = (format!("{delay}{count}. First: "), if attached { ". Full list attached" } else { "" });
     let room = MAX_TEXT.saturating_sub(units(&before) + units(after));
+    format!("{before}{}{after}", cut(first, room.max(20)))
+}
+
+fn first_subject(groups: &[&Group]) -> String {
     let subject = |group: &&Group| if group.open { describe::subject(group) } else { group.subject.clone() };
-    let first = cut(&groups.first().map(subject).unwrap_or_default(), room.max(20));
-    format!("{before}{first}{after}")
+    groups.first().map(subject).unwrap_or_default()
 }
 
 fn critical_alerts(groups: &[&Group]) -> usize {

@@ -8,6 +8,7 @@ mod content;
 mod digest;
 mod discord;
 mod escape;
+mod infos;
 mod line;
 mod links;
 mod mail;
@@ -67,7 +68,7 @@ impl Draft {
 /// The content of a notification: a digest of its groups, or its only group.
 fn collect_content(state: &State, policy: &Policy, notification: &Notification) -> Content {
     let mut content = match (notification.kind, notification.groups.as_slice()) {
-        (Kind::Digest(kind), groups) if groups.len() > 1 || kind != Digest::Infos => {
+        (Kind::Digest(kind), groups) if kind != Digest::Infos || !infos::are_one_whole_group(state, groups) => {
             digest::content(state, policy, notification, kind)
         }
         (_, groups) => match groups.first().and_then(|notified| state.groups.get_key_value(&notified.group)) {

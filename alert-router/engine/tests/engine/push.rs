@@ -48,6 +48,22 @@ fn infos_are_gathered_and_never_ring() {
 }
 
 #[test]
+fn an_info_that_joins_is_told_without_those_that_were_told() {
+    let mut world = World::new(policy());
+    world.receive(hook("a", &[info("tank")])).wait(HOUR);
+    world.deliver_all(&discord());
+    world.wait(3 * HOUR).receive(hook("a", &[info("tank"), info("vault")]));
+    assert_eq!(world.deliver_all(&discord()), []);
+    world.wait(HOUR);
+    let notification = world.deliver_next(&discord());
+    let message = world.discord(&notification);
+    let embed = message.embed.unwrap();
+    assert!(message.content.contains("vault") && embed.description.contains("vault"), "{}", message.content);
+    assert!(!message.content.contains("tank") && !embed.description.contains("tank"), "{}", embed.description);
+    assert_eq!((embed.title.as_str(), message.silent, message.content.contains("late")), ("1 info alert", true, false));
+}
+
+#[test]
 fn a_joining_warning_is_an_edit_and_no_mail() {
     let mut world = World::new(policy());
     world.receive(hook("a", &[warning("tank")]));
