@@ -7,11 +7,14 @@ use std::collections::BTreeMap;
 
 use gjallarhorn_engine::{Labels, Severity, Timestamp};
 
-use super::tiles::{KNOWN_FOR, Kind, Places, Series, State, Tile};
+use super::numbers::KNOWN_FOR;
+use super::tiles::{Kind, Places, Series, State, Tile};
 use crate::pages::runbooks;
 
-/// The three have different labels, so `or` keeps all series.
-pub(super) const QUERY: &str = "ALERTS or gjallarhorn:alert:state or gjallarhorn:alert:last_seen";
+/// The three have different labels, so `or` keeps all series. Info alerts colour nothing, and there may be thousands about data without a
+/// backup.
+pub(super) const QUERY: &str = "ALERTS{alertname!=\"BackupMissing\"} \
+    or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"}";
 /// The labels that only some of the three have.
 const BOOKKEEPING: [&str; 5] = ["__name__", "alertstate", "alert_state", "alert_id", "alert_group"];
 
@@ -65,11 +68,14 @@ fn faults(response: &[Series]) -> BTreeMap<Labels, Fault> {
     faults
 }
 
-/// The tile that an alert is about: a pool, cluster or backup, otherwise the host. A shipped alert that fires and has none gets its own.
+/// The tile that an alert is about: the coverage, a pool, cluster or backup, otherwise the host. A shipped alert that fires and has none
+/// gets its own.
 fn tile_of<'a>(tiles: &'a mut Places, labels: &Labels, fault: &Fault) -> Option<&'a mut Tile> {
     let place = |kind: Kind| Some((kind, kind.place(labels)?));
-    let kinds = [Kind::Pool, Kind::Cluster, Kind::Backup, Kind::Host];
-    if let Some(key) = kinds.into_iter().filter_map(place).find(|key| tiles.contains_key(key)) {
+    let is_about_data = labels.get("type").is_some_and(|word| word == "claim" || word == "dataset");
+    let kinds = is_about_data.then_some(Kind::Coverage).into_iter();
+    let kinds = kinds.chain([Kind::Pool, Kind::Cluster, Kind::Backup, Kind::Host]);
+    if let Some(key) = kinds.filter_map(place).find(|key| tiles.contains_key(key)) {
         return tiles.get_mut(&key);
     }
     let key = place(Kind::Alert).filter(|(_, (name, _))| fault.fires && runbooks::path(name).is_some())?;

@@ -5,6 +5,7 @@
 
 pub(super) mod cards;
 mod judge;
+mod numbers;
 pub mod prometheus;
 pub mod tiles;
 pub mod view;

@@ -41,8 +41,10 @@ fn recorded(alerts: &[Value]) -> Vec<Vec<Series>> {
         vec![(json!({"instance": "pi-2"}), "52.1")],
         vec![(json!({"instance": "pi-2"}), "0")],
         vec![(json!({"instance": "odin:19134", "pool": "tank"}), "0")],
-        alerts.collect(),
     ];
+    let mut responses = responses.to_vec();
+    responses.resize(queries().len() - 1, Vec::new());
+    responses.push(alerts.collect());
     let series = |(metric, value): (Value, &str)| json!({"metric": metric, "value": [1_790_000_000.123, value]});
     let response = |series: Vec<Value>| serde_json::from_value(Value::Array(series)).unwrap();
     responses.into_iter().map(|one| response(one.into_iter().map(series).collect())).collect()
@@ -94,6 +96,47 @@ fn a_tile_has_the_state_of_its_alerts() {
     let (critical, warning) = (State::Critical, State::Warning);
     assert_eq!(names.map(|name| state(&bad, name)), [critical, unknown, warning, ok, unknown, warning]);
     assert_eq!(bad[0].name, "tank");
+}
+
+/// The state and the page of the tile `name`, if the queries with these parts have these values, and these alerts fire.
+fn with_counts(name: &str, counts: &[(&str, &str)], alerts: &[Value]) -> Option<(State, String)> {
+    let mut responses = recorded(alerts);
+    for (part, value) in counts {
+        let metric = serde_json::from_value(json!({"instance": "odin:19134", "target": "photos"})).unwrap();
+        let at = queries().iter().position(|query| query.contains(part)).unwrap();
+        responses[at].push(Series { metric, value: (0.0, (*value).to_owned()) });
+    }
+    let tile = tiles(&responses).0.into_iter().find(|tile| tile.name == name)?;
+    Some((tile.state, render(view(Vec::new(), vec![tile])).replace('\u{a0}', " ")))
+}
+
+#[test]
+fn the_coverage_is_green_only_if_everything_is_seen_covered() {
+    assert_eq!(with_counts("coverage", &[], &[]), None);
+    let covered = ("\"covered\"", "27");
+    for (counts, expected, words) in [
+        (&[covered][..], State::Ok, "27 backed up"),
+        (&[covered, ("none|dropped", "5"), ("unknown|new", "2")], State::Warning, "5 not backed up"),
+        (&[covered, ("unknown|new", "2")], State::Unknown, "2 unknown"),
+        (&[covered, ("claims|datasets", "1")], State::Unknown, "list unreadable"),
+        (&[(covered.0, "NaN")], State::Unknown, ">unknown<"),
+    ] {
+        let (state, page) = with_counts("coverage", counts, &[]).unwrap();
+        assert!(state == expected && page.contains(words), "{page}");
+    }
+    let dropped = [json!({
+        "alertstate": "firing", "severity": "warning", "instance": "odin:19134", "target": "photos", "type": "claim"
+    })];
+    let states = ["coverage", "photos"].map(|name| with_counts(name, &[covered], &dropped).unwrap().0);
+    assert_eq!(states, [State::Warning, State::Ok]);
+}
+
+#[test]
+fn a_backup_that_is_in_time_is_not_green_if_something_is_missing_in_it() {
+    for (part, words) in [("backup_part_state", "2 parts missing"), ("backup_last_attempt", "last backup not good")] {
+        let (state, page) = with_counts("photos", &[(part, "2")], &[]).unwrap();
+        assert!(state == State::Warning && page.contains(words), "{page}");
+    }
 }
 
 /// The tiles with series of the alert rules that remember a fault, which was last seen so many minutes ago.

@@ -1,4 +1,4 @@
-//! The tiles of the wall page, and the queries that fill them.
+//! The tiles of the wall page.
 //!
 //! A tile has the colour of the alerts about it; a pending one counts as a warning. It is green only if alert rules are loaded, all its
 //! numbers are there, and none of them is bad news.
@@ -9,6 +9,7 @@ use gjallarhorn_engine::{Labels, Timestamp};
 use serde::Deserialize;
 
 use super::judge::{self, judge};
+use super::numbers::{QUERIES, Query};
 
 /// What a tile is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,6 +24,8 @@ pub enum Kind {
     Host,
     /// An alert that is about none of these.
     Alert,
+    /// The claims and datasets that an exporter knows, and whether they have a backup.
+    Coverage,
 }
 
 /// A number on a tile.
@@ -42,6 +45,18 @@ pub enum Fact {
     WeakPower,
     /// 1 if the state of a pool is not ONLINE.
     NotOnline,
+    /// The volumes and folders that earlier backups had, and the newest good ones lack.
+    PartsMissing,
+    /// More than 0 if the newest backup of something is no good one.
+    NewestBad,
+    /// The claims and datasets without a current copy.
+    NotCovered,
+    /// Those of which that is not known, or that are too new to have one.
+    MaybeCovered,
+    /// Those with a current copy.
+    Covered,
+    /// More than 0 if the list of claims or datasets cannot be read.
+    NotListed,
 }
 
 /// The state of a tile or of the whole page.
@@ -64,7 +79,7 @@ pub struct Tile {
     pub kind: Kind,
     /// The name of the pool, cluster, backup or host.
     pub name: String,
-    /// The host of a pool or backup, otherwise empty.
+    /// The host of a pool, a backup or the coverage, otherwise empty.
     pub host: String,
     /// Its numbers; `NaN` is one that Prometheus had within twelve hours and does not have now.
     pub facts: BTreeMap<Fact, f64>,
@@ -74,94 +89,7 @@ pub struct Tile {
     pub no_data_since: Option<Timestamp>,
 }
 
-/// A query with one series for each tile.
-struct Query {
-    kind: Kind,
-    fact: Fact,
-    /// The numbers.
-    now: &'static str,
-    /// The series of which one per tile must exist.
-    known: &'static str,
-}
-
-/// For how many seconds a number is missed after it has disappeared: long enough that somebody sees in the morning what happened at night.
-pub(super) const KNOWN_FOR: u32 = 12 * 3600;
-
-const QUERIES: [Query; 8] = [
-    Query {
-        kind: Kind::Pool,
-        fact: Fact::Tolerated,
-        now: "min by (instance, pool) (zfs_pool_redundancy_remaining)",
-        known: "zfs_pool_redundancy_remaining",
-    },
-    Query {
-        kind: Kind::Pool,
-        fact: Fact::Used,
-        now: "max by (instance, pool) (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes)",
-        known: "zfs_pool_available_bytes",
-    },
-    Query {
-        kind: Kind::Cluster,
-        fact: Fact::Tolerated,
-        now: "max by (cluster) (quorum_failures_tolerable) - (max by (cluster) (quorum_margin) < bool 0)",
-        known: "quorum_failures_tolerable",
-    },
-    Query {
-        kind: Kind::Backup,
-        fact: Fact::DueIn,
-        now: "min by (instance, target) (backup_deadline_timestamp_seconds \
-              unless on (job, instance, target, item) backup_paused == 1) - time()",
-        known: "backup_deadline_timestamp_seconds",
-    },
-    Query {
-        kind: Kind::Host,
-        fact: Fact::Down,
-        now: "max by (instance) (up{job=~\".*gjallarhorn.*\"} == bool 0)",
-        known: "up{job=~\".*gjallarhorn-exporter.*\"}",
-    },
-    Query {
-        kind: Kind::Host,
-        fact: Fact::Celsius,
-        now: "max by (instance) (rpi_temperature_celsius{sensor=~\"soc|soc_kernel\"})",
-        known: "rpi_temperature_celsius",
-    },
-    Query {
-        kind: Kind::Host,
-        fact: Fact::WeakPower,
-        now: "max by (instance) (rpi_throttle_active{condition=\"under_voltage\"} \
-              + on (job, instance) increase(rpi_throttle_events_total{condition=\"under_voltage\"}[10m]))",
-        known: "rpi_throttle_active{condition=\"under_voltage\"}",
-    },
-    // The state is there without `/dev/zfs`, and a pool is expected for longer than its numbers are missed.
-    Query {
-        kind: Kind::Pool,
-        fact: Fact::NotOnline,
-        now: "max by (instance, pool) (zfs_pool_state{state=\"online\"} == bool 0)",
-        known: "zfs_pool_expected",
-    },
-];
-
 impl Kind {
-    /// The labels that identify a tile.
-    const fn labels(self) -> &'static str {
-        match self {
-            Kind::Pool => "instance, pool",
-            Kind::Cluster => "cluster",
-            Kind::Backup => "instance, target",
-            Kind::Host => "instance",
-            Kind::Alert => "alertname",
-        }
-    }
-
-    /// What is no longer missed, although it was there.
-    const fn forgotten(self) -> &'static str {
-        match self {
-            Kind::Pool => " unless on (instance, pool) zfs_pool_removed_timestamp_seconds",
-            Kind::Backup => " unless on (instance, target) backup_paused == 1",
-            Kind::Cluster | Kind::Host | Kind::Alert => "",
-        }
-    }
-
     /// The name and the host of the tile that a series belongs to.
     pub(super) fn place(self, labels: &Labels) -> Option<(String, String)> {
         let label = |name| labels.get(name).filter(|value| !value.is_empty()).cloned();
@@ -170,17 +98,10 @@ impl Kind {
             Kind::Pool => Some((label("pool")?, host()?)),
             Kind::Cluster => Some((label("cluster")?, String::new())),
             Kind::Backup => Some((label("target")?, host()?)),
+            Kind::Coverage => Some(("coverage".to_owned(), host()?)),
             Kind::Host => Some((host()?, String::new())),
             Kind::Alert => Some((label("alertname")?, host().unwrap_or_default())),
         }
-    }
-}
-
-impl Query {
-    fn text(&self) -> String {
-        let Query { kind, now, known, .. } = self;
-        let (labels, forgotten) = (kind.labels(), kind.forgotten());
-        format!("{now} or on ({labels}) NaN * group by ({labels}) (last_over_time({known}[{KNOWN_FOR}s]){forgotten})")
     }
 }
 
@@ -246,9 +167,10 @@ impl Fact {
     fn state(self, value: f64) -> State {
         match self {
             _ if value.is_nan() => State::Unknown,
-            Fact::Down if value > 0.0 => State::Unknown,
+            Fact::Down | Fact::MaybeCovered | Fact::NotListed if value > 0.0 => State::Unknown,
             Fact::Tolerated | Fact::DueIn if value < 0.0 => State::Warning,
             Fact::NotOnline | Fact::WeakPower if value > 0.0 => State::Warning,
+            Fact::PartsMissing | Fact::NewestBad | Fact::NotCovered if value > 0.0 => State::Warning,
             _ => State::Ok,
         }
     }
@@ -270,7 +192,7 @@ impl Tile {
     pub fn machine(&self) -> Option<&str> {
         match self.kind {
             Kind::Host => Some(&self.name),
-            Kind::Pool | Kind::Backup => Some(&self.host),
+            Kind::Pool | Kind::Backup | Kind::Coverage => Some(&self.host),
             Kind::Cluster | Kind::Alert => None,
         }
     }

@@ -168,6 +168,23 @@ fn fact(kind: Kind, fact: Fact, value: f64) -> Option<String> {
         Fact::NotOnline if value.is_nan() => "state unknown".into(),
         Fact::NotOnline if value > 0.0 => "not online".into(),
         Fact::NotOnline => return None,
+        Fact::PartsMissing
+        | Fact::NewestBad
+        | Fact::NotCovered
+        | Fact::MaybeCovered
+        | Fact::NotListed
+        | Fact::Covered
+            if value.is_nan() =>
+        {
+            return None;
+        }
+        Fact::PartsMissing if value < 2.0 => "1\u{a0}part missing".into(),
+        Fact::PartsMissing => format!("{value:.0}\u{a0}parts missing"),
+        Fact::NewestBad => "last backup not good".into(),
+        Fact::NotCovered => format!("{value:.0}\u{a0}not backed up"),
+        Fact::MaybeCovered => format!("{value:.0}\u{a0}unknown"),
+        Fact::Covered => format!("{value:.0}\u{a0}backed up"),
+        Fact::NotListed => "list unreadable".into(),
     })
 }
 
