@@ -294,6 +294,29 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
+        gjallarhorn_series_dropped > 0,
+        "alert_id", "/", "job", "instance", "role"
+      ), "alert_state", "fault", "", "")
+      # Without the fault, an alert ends only if data shows health.
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="SeriesLeftOut",severity="warning"}
+        and on (job, instance, role) (
+          gjallarhorn_series_dropped
+        ),
+        "alert_state", "healthy", "", ""
+      )
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="SeriesLeftOut",severity="warning"}
+        and on (job, instance) gjallarhorn_build_info,
+        "alert_state", "removed", "", ""
+      )
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: SeriesLeftOut
+      severity: warning
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_join(
         sum by (job, instance, rule_group) (
           increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])
         ) > 0,
@@ -533,6 +556,24 @@ groups:
       over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, dead helper alert cleared'
       runbook_url: /runbooks/SourceLost
       summary: '{{ stripPort $labels.instance }}: helper process for {{ $labels.role }} {{ $labels.source }} died. Check dmesg -T, then restart the exporter'
+  - alert: SeriesLeftOut
+    expr: |-
+      gjallarhorn:alert:value{alertname="SeriesLeftOut",severity="warning"}
+      and gjallarhorn:alert:lasted{alertname="SeriesLeftOut",severity="warning"} >= 900
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let the role watch less, or report it as a bug if that finds nothing.'
+      description: '{{ range query (printf `topk(1, gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role) }}The role has more series than its limit, above all of {{ .Labels.family }}. {{ end -}} Alerts and dashboards cannot show what is not on the exporter''s page.'
+      evidence: |-
+        {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="SeriesLeftOut",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="SeriesLeftOut",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="SeriesLeftOut",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} SeriesLeftOut/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+        {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))` }}
+        interval {{ printf "%.0f" .Value }}{{ end }}
+      over: '{{ stripPort $labels.instance }}: {{ $labels.role }}, left-out series alert cleared'
+      runbook_url: /runbooks/SeriesLeftOut
+      summary: '{{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing. Run gjallarhorn-exporter explain {{ $labels.role }}'
   - alert: RulesFailing
     expr: |-
       gjallarhorn:alert:value{alertname="RulesFailing",severity="warning"}
@@ -561,10 +602,10 @@ groups:
       evidence: |-
         {{ $now := query "floor(vector(time()))" | first | value | printf "%.0f" -}}
         running {{ $now }} {{ query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f" }} Watchdog
-        {{- range query `floor(bottomk(100, gjallarhorn:alert:last_seen > 0 and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}))` }}
+        {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
         no_data {{ $now }} {{ printf "%.0f" .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
         {{- end }}
-        {{- range query `floor(topk(100, last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[6h]) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0))` }}
+        {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
         {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
         {{- end }}
       over: 'prometheus: heartbeat lost, always-on alert cleared'

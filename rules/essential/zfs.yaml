@@ -363,6 +363,11 @@ groups:
           zfs_pool_last_scrub_completed_timestamp_seconds
           or on (job, instance, pool)
           (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
+          or on (job, instance, pool)
+          (
+            zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
+            unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
+          )
         )) / 86400) >= 35
         unless on (job, instance, pool)
         (
@@ -378,12 +383,19 @@ groups:
           zfs_pool_last_scrub_completed_timestamp_seconds
           or on (job, instance, pool)
           (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
+          or on (job, instance, pool)
+          (
+            zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
+            unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
+          )
         ),
         "alert_state", "healthy", "", ""
       )
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning"}
-        and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+        and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
+        or gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning"} and on (job, instance) zfs_up == 1
+        unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds),
         "alert_state", "removed", "", ""
       )
     labels:
@@ -788,7 +800,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Start one: `zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Then find out why none ran: `systemctl list-timers ''zfs-scrub*''` and `cat /etc/cron.d/zfsutils-linux`.'
+      action: '{{ if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}} Import the pool, run `zpool scrub -w {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`, and wait 20 seconds before you export it again. {{- else -}} Start one: `zpool scrub {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Then find out why none ran: `systemctl list-timers ''zfs-scrub*''` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}'
       description: A scrub reads all data and repairs silent corruption while there is still a good copy.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsScrubOverdue",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsScrubOverdue",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsScrubOverdue/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}

@@ -25,6 +25,7 @@ groups:
         and on (job, instance, target, item) (
           backup_last_success_timestamp_seconds
           unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
+          unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
           unless on (job, instance, target, item) (backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds)
         ),
         "alert_state", "healthy", "", ""
@@ -32,7 +33,12 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupTakesTooLong",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info,
+        unless on (job, instance, target) backup_target_info
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+        or gjallarhorn:alert:open{alertname="BackupTakesTooLong",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+        or gjallarhorn:alert:open{alertname="BackupTakesTooLong",severity="warning"} and on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
+        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
         "alert_state", "removed", "", ""
       )
     labels:
@@ -52,13 +58,19 @@ groups:
           backup_in_future_timestamp_seconds
           or backup_last_success_timestamp_seconds
           unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
+          unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
         ),
         "alert_state", "healthy", "", ""
       )
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupInFuture",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info,
+        unless on (job, instance, target) backup_target_info
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+        or gjallarhorn:alert:open{alertname="BackupInFuture",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+        or gjallarhorn:alert:open{alertname="BackupInFuture",severity="warning"} and on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
+        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
         "alert_state", "removed", "", ""
       )
     labels:
@@ -82,7 +94,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupStaleLock",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info,
+        unless on (job, instance, target) backup_target_info
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
         "alert_state", "removed", "", ""
       )
     labels:
@@ -109,7 +122,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupSpaceLow",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info,
+        unless on (job, instance, target) backup_target_info
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
         "alert_state", "removed", "", ""
       )
     labels:
@@ -133,7 +147,12 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupVerifyFailed",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info,
+        unless on (job, instance, target) backup_target_info
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+        or gjallarhorn:alert:open{alertname="BackupVerifyFailed",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+        or gjallarhorn:alert:open{alertname="BackupVerifyFailed",severity="warning"} and on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
+        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
         "alert_state", "removed", "", ""
       )
     labels:
@@ -157,7 +176,12 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupVerifyOverdue",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info,
+        unless on (job, instance, target) backup_target_info
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+        or gjallarhorn:alert:open{alertname="BackupVerifyOverdue",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+        or gjallarhorn:alert:open{alertname="BackupVerifyOverdue",severity="warning"} and on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
+        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
         "alert_state", "removed", "", ""
       )
     labels:
@@ -181,7 +205,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="BackupDamaged",severity="warning"}
         and on (job, instance) gjallarhorn_build_info
-        unless on (job, instance, target) backup_target_info,
+        unless on (job, instance, target) backup_target_info
+        unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
         "alert_state", "removed", "", ""
       )
     labels:

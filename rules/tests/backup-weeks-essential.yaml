@@ -3,15 +3,15 @@ rule_files: [../essential/backup.yaml]
 evaluation_interval: 1h
 
 tests:
-  - name: an hourly snapshot and a monthly one are told in their own units
+  - name: an hourly snapshot and one of every third day are told in their own units
     interval: 1h
     input_series:
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x1000}
-      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 8400x1000}
-      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x1000}
-      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 3600x1000}
-      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 3459600x1000}
-      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="monthly"}', values: 2592000x1000}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x100}
+      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 8400x100}
+      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="hourly"}', values: 3600x100}
+      - {series: 'backup_last_success_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="offsite"}', values: 3600x100}
+      - {series: 'backup_deadline_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="offsite"}', values: 349200x100}
+      - {series: 'backup_expected_interval_seconds{job="gjallarhorn-exporter",instance="odin",target="tank",item="offsite"}', values: 259200x100}
     alert_rule_test:
       - alertname: BackupOverdue
         eval_time: 4h
@@ -23,27 +23,30 @@ tests:
               over: "tank: hourly, overdue backup alert cleared"
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
+                If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               runbook_url: /runbooks/BackupOverdue
       - alertname: BackupOverdue
-        eval_time: 963h
+        eval_time: 99h
         exp_alerts:
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: hourly}
             exp_annotations:
-              evidence: "fault 3466800 3466800 BackupOverdue/critical/gjallarhorn-exporter/odin/tank/hourly\ninterval 3600"
-              summary: "tank: no good backup of hourly for 40 days, due every 60 min"
+              evidence: "fault 356400 356400 BackupOverdue/critical/gjallarhorn-exporter/odin/tank/hourly\ninterval 3600"
+              summary: "tank: no good backup of hourly for 4 days, due every 60 min"
               over: "tank: hourly, overdue backup alert cleared"
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
+                If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               runbook_url: /runbooks/BackupOverdue
-          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: monthly}
+          - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: offsite}
             exp_annotations:
-              evidence: "fault 3466800 3466800 BackupOverdue/critical/gjallarhorn-exporter/odin/tank/monthly\ninterval 3600"
-              summary: "tank: no good backup of monthly for 40 days, due every 30 days"
-              over: "tank: monthly, overdue backup alert cleared"
+              evidence: "fault 356400 356400 BackupOverdue/critical/gjallarhorn-exporter/odin/tank/offsite\ninterval 3600"
+              summary: "tank: no good backup of offsite for 4 days, due every 3 days"
+              over: "tank: offsite, overdue backup alert cleared"
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
+                If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
               runbook_url: /runbooks/BackupOverdue
 

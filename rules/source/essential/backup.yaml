@@ -1,4 +1,4 @@
-# Backups: one that was not made, one that holds nothing, one that is gone.
+# Backups: one that was not made, one that holds nothing, one that is gone, and data that has none.
 #
 # How these rules are made:
 # - The exporter knows schedule, usual duration and grace time of each target and says when the next good backup must be complete:
@@ -12,9 +12,38 @@ groups:
       target_gone: |-
         on (job, instance) gjallarhorn_build_info
         unless on (job, instance, target) backup_target_info
-      # The target is gone, or the schedule of this backup is paused.
-      not_expected: |-
+        unless on (job, instance) ${left_out}
+      # The page has no room for series that these rules read. An exporter of an earlier release does not say which.
+      left_out: |-
+        (
+          backup_left_out_targets > 0
+          or backup_left_out_items{what!="details"}
+          or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
+        )
+      # The targets of which the page has everything. What is not reported about them is not the case.
+      read: |-
+        (
+          label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
+          unless on (job, instance) ${left_out}
+        )
+      # The target is gone, or this backup of it was removed, retired, forgotten or replaced by another.
+      item_gone: |-
         ${target_gone}
+        or ${open} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+        or ${open} and on (job, instance, target) ${read}
+        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
+      # Backups that have no schedule any more.
+      unscheduled: |-
+        (
+          backup_last_success_timestamp_seconds
+          and on (job, instance, target) ${read}
+          unless on (job, instance, target, item) backup_deadline_timestamp_seconds
+        )
+      not_scheduled: |-
+        ${item_gone}
+        or ${open} and on (job, instance, target, item) ${unscheduled}
+      not_expected: |-
+        ${not_scheduled}
         or ${open} and on (job, instance, target, item) backup_paused == 1
       # Seconds since the exporter first expected a backup.
       never_succeeded: |-
@@ -22,8 +51,40 @@ groups:
         and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
         and on (job, instance, target, item) backup_deadline_timestamp_seconds
         unless on (job, instance, target, item) backup_paused == 1
+      # Datasets without a first backup in a target that works for others. The label `data` is the name of the original.
+      new_datasets: |-
+        label_replace(
+          label_join(
+            (backup_last_success_timestamp_seconds == 0)
+            * on (job, instance, target) group_left (location) topk by (job, instance, target) (1, backup_target_info{kind="zfs"})
+            and on (job, instance, target) backup_last_success_timestamp_seconds > 0,
+            "data", "/", "location", "item"
+          ),
+          "data", "$1", "data", "(?:.*, copy of )?(.*?)/?"
+        )
+      told_as_missing: |-
+        (
+          ${new_datasets}
+          and on (job, instance, data) backup_data_state{type="dataset",state=~"none|new|scratch"} == 1
+        )
       share_of_files: (backup_last_files > 0) / (backup_usual_files > 0)
       share_of_bytes: (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
+      # Parts of texts. `span` prints seconds in their own unit.
+      span: >-
+        {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
+        {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
+        {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+      item: '{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}'
+      kind: >-
+        {{ $kind := "" }}{{ range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target) }}{{ $kind = .Labels.kind }}{{ end -}}
+      # `$too_small`: the tool calls the newest backup a success, and it does not count.
+      too_small: >-
+        {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds
+        and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1`
+        $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+      # `$files`: the newest backup has some.
+      files: >-
+        {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
     rules:
       - alert: BackupOverdue
         # Seconds since the last good backup. A schedule that is paused in its tool is not late. A host that was asleep or off at the
@@ -46,58 +107,70 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
-            {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
-            {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
-            {{ $labels.target }}: no good backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} for {{ template "span" $value }}
+            ${span}
+            {{ $labels.target }}: no good backup{{ with $labels.item }} of ${item}{{ end }} for {{ template "span" $value }}
             {{- range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item) }}, due every {{ template "span" .Value }}{{ end }}
             {{- with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target) }} ({{ (first .).Labels.kind }}){{ end }}
           over: >-
-            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}overdue backup alert cleared
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}overdue backup alert cleared
           action: >-
-            See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. Then start the backup by hand
-            and read its output.
+            ${too_small}
+            See what is known: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+            {{ if $too_small }}If the data was deleted on purpose, set `usual-since` of the target to that day.
+            {{- else }}Then start the backup by hand and read its output.{{ end }}
+            {{- if $labels.item }} If it has ended for good, add it to `retired` of the target.{{ end }}
           description: >-
+            ${too_small} ${kind}
             If the data is lost now, everything since the last good backup is lost with it.
+            {{- if $too_small }} Newer backups were made, but hold almost nothing and do not count.
+            {{- else if and (eq $kind "restic") $labels.item }} If restic does run: a new host name in each run needs `group-by: paths`, and
+            `--skip-if-unchanged` leaves no snapshot.{{ end }}
           runbook_url: /runbooks/BackupOverdue
 
       - alert: BackupNeverSucceeded
-        # One whose backups are gone has BackupLost. An exporter that lost its state sets a new deadline, which is no success.
+        # One whose backups are gone has BackupLost. An exporter that lost its state sets a new deadline, which is no success. One more
+        # dataset below those that are backed up has BackupMissing, unless it has a copy somewhere else.
         for: 1h
         expr: |-
           ${never_succeeded}
           and on (job, instance, target, item) backup_lost_total == 0
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
-        while: ${never_succeeded}
+          unless on (job, instance, target, item) ${told_as_missing}
+        while: |-
+          ${never_succeeded}
+          unless on (job, instance, target, item) ${told_as_missing}
         identity: [job, instance, target, item]
         healthy: backup_last_success_timestamp_seconds > 0
-        removed: ${not_expected}
+        removed: |-
+          ${not_expected}
+          or ${open} and on (job, instance, target, item) ${told_as_missing}
         labels:
           severity: warning
         annotations:
           summary: >-
-            {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
-            {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
-            {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
-            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }} {{ end }}never succeeded since it was set up
-            {{ template "span" $value }} ago. Start it by hand
+            ${span}
+            ${kind}
+            {{ $labels.target }}: {{ if eq $kind "zfs" -}}
+            no snapshot{{ with $labels.item }} of ${item}{{ end }}, expected for {{ template "span" $value }}. Does the job include it?
+            {{- else -}}
+            {{ with $labels.item }}${item} {{ end }}never succeeded since it was set up {{ template "span" $value }} ago. Start it by hand{{ end }}
           over: >-
-            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}missing backup alert cleared
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}missing backup alert cleared
           action: >-
+            ${kind}
+            {{ if eq $kind "zfs" -}}
+            Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.
+            {{- else -}}
             Start the backup by hand and read its output. Then compare the place it writes to with
-            `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.
+            `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }}
           description: >-
             This backup is in the exporter's configuration, and not one good copy of it was found.
           runbook_url: /runbooks/BackupNeverSucceeded
 
       - alert: BackupEmpty
-        # A tool that reads an unmounted folder calls that a success.
+        # A tool that reads an unmounted folder calls that a success, and so does one that stores what a failed dump left.
         expr: |-
-          (
-            backup_last_files == 0
-            or
-            (backup_last_size_bytes == 0 unless on (job, instance, target, item) backup_last_files)
-          )
+          (backup_last_files == 0 or backup_last_size_bytes == 0)
           and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
         while: |-
           ${last}
@@ -106,21 +179,26 @@ groups:
         healthy: |-
           (backup_last_files or backup_last_size_bytes)
           and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
-        removed: ${target_gone}
+        removed: ${item_gone}
         labels:
           severity: critical
         annotations:
           summary: >-
-            {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} is EMPTY (
-            {{- with query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
-            0 files, usually {{ . | first | value | printf "%.0f" }}
+            ${files}
+            {{ $usual := query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
+            {{ $labels.target }}: last backup{{ with $labels.item }} of ${item}{{ end }} is EMPTY (
+            {{- if and $usual (not $files) -}}
+            0 files, usually {{ $usual | first | value | printf "%.0f" }}
             {{- else }}{{ with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
             0 bytes, usually {{ . | first | value | humanize1024 }}B
-            {{- else }}nothing in it{{ end }}{{ end }}). Is its folder mounted?
+            {{- else }}{{ if $files }}0 bytes{{ else }}nothing in it{{ end }}{{ end }}{{ end }}).
+            {{ if $files }}Did a dump fail?{{ else }}Is its folder mounted?{{ end }}
           over: >-
-            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}empty backup alert cleared
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}empty backup alert cleared
           action: >-
-            Look whether the folder that is backed up is mounted and has files in it. Then start the backup by hand. Do not delete older
+            ${files}
+            {{ if $files }}Read the log of the job that writes the files, such as the dump of a database.
+            {{- else }}Look whether the folder that is backed up is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older
             backups until then.
           description: >-
             The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete the
@@ -133,22 +211,20 @@ groups:
         expr: backup_last_result{result=~"partial|failed"} == 1
         identity: [job, instance, target, item]
         healthy: backup_last_result
-        removed: ${target_gone}
+        removed: ${item_gone}
         labels:
           severity: warning
         annotations:
           summary: >-
-            {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
-            {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
-            {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+            ${span}
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
-            {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }}
+            {{ $labels.target }}: last backup{{ with $labels.item }} of ${item}{{ end }}
             {{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
             {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
             , the last good one is {{ template "span" (. | first | value) }} old
             {{- else }}. Read the log of its job{{ end }}
           over: >-
-            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}incomplete backup alert cleared
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}incomplete backup alert cleared
           action: >-
             Read the log of the backup job for the first error, and start it again.
           description: >-
@@ -158,34 +234,142 @@ groups:
           runbook_url: /runbooks/BackupIncomplete
 
       - alert: BackupShrunk
-        # Less than half of what is usual, in bytes or in files. An empty one has BackupEmpty.
+        # Less than half of what is usual, in bytes or in files, whichever fell more. An empty one has BackupEmpty. Below 1 % the
+        # exporter does not count it as good, so BackupOverdue follows.
         numbers: {percent: 50}
         expr: |-
           floor(100 * (
-            ${share_of_files} < ${percent} / 100
-            or
-            ${share_of_bytes} < ${percent} / 100
-          ))
+            ${share_of_files} <= ${share_of_bytes}
+            or ${share_of_bytes}
+            or ${share_of_files}
+          )) < ${percent}
         while: |-
           ${last}
           and on (job, instance, target, item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)
         identity: [job, instance, target, item]
         healthy: ${share_of_files} or ${share_of_bytes}
-        removed: ${target_gone}
+        # After `usual-since` there is nothing to compare it with.
+        removed: |-
+          ${item_gone}
+          or ${open} and on (job, instance, target) ${read}
+          unless on (job, instance, target, item) (backup_usual_files or backup_usual_size_bytes)
         labels:
           severity: warning
         annotations:
           summary: >-
-            {{ $labels.target }}: last backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} has only {{ $value }} % of what is usual. Is
+            {{ $labels.target }}: last backup{{ with $labels.item }} of ${item}{{ end }} has {{ if lt $value 1.0 }}under 1{{ else }}only {{ $value }}{{ end }} % of what is usual. Is
             something not mounted?
           over: >-
-            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}shrunken backup alert cleared
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}shrunken backup alert cleared
           action: >-
             Compare sizes and files: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. If you deleted data on
-            purpose, the alert ends after four more backups.
+            purpose, {{ if lt $value 1.0 }}set `usual-since` of the target to that day{{ else }}the alert ends after four more backups{{ end }}.
           description: >-
-            Much of what was in the backups before is missing in the newest one.
+            {{ if lt $value 1.0 }}Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue
+            at its deadline.{{ else }}Much of what was in the backups before is missing in the newest one.{{ end }}
           runbook_url: /runbooks/BackupShrunk
+
+      - alert: BackupPartMissing
+        # One alert for each volume, path or dataset that earlier backups had; Alertmanager makes one message of them. The label `state`
+        # stays as it was at first; the summary has the current one.
+        expr: backup_part_state{state=~"missing|empty"} == 1
+        identity: [job, instance, target, item, part]
+        healthy: backup_part_state{state="present"} == 1
+        removed: |-
+          ${item_gone}
+          or ${open} and on (job, instance, target) ${read}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $state := $labels.state }}{{ range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"} == 1` $labels.instance $labels.target $labels.item $labels.part) }}{{ $state = .Labels.state }}{{ end -}}
+            {{ $labels.target }}: part {{ reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part }} {{ $state }} in the last backup
+            {{- with $labels.item }} of ${item}{{ end }}, it had data before
+          over: >-
+            {{ $labels.target }}: {{ reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part }}, missing part alert cleared
+          action: >-
+            ${kind}
+            {{ if eq $kind "velero" }}See why it was skipped: `velero backup describe NAME --details`.
+            {{- else }}Look whether it is mounted and the job still includes it.{{ end }} If it is gone on purpose, add it to `retired` of
+            the target.
+          description: >-
+            ${kind}
+            The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.
+            {{- if eq $kind "velero" }} Velero skips hostPath volumes, and the volumes of pods that do not run.{{ end }}
+          runbook_url: /runbooks/BackupPartMissing
+
+      - alert: BackupScheduleRemoved
+        # Flux, Argo CD or Helm may delete a schedule and create it again. The value is the seconds since it is gone.
+        numbers: {days: 2}
+        for: 1h
+        expr: |-
+          time() - backup_removed_timestamp_seconds < ${days} * 86400
+          and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}
+        while: time() - backup_removed_timestamp_seconds < ${days} * 86400
+        identity: [job, instance, target, item]
+        healthy: backup_deadline_timestamp_seconds
+        removed: ${not_scheduled}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: the schedule {{ with $labels.item }}${item} {{ end }}was removed, it makes no more backups. Was that you?
+          over: >-
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}removed schedule alert cleared
+          action: >-
+            If it was a mistake, create it again under the same name. Otherwise the alert ends after ${days} days, or when you add the name to
+            `retired` of the target.
+          description: >-
+            Its backups are no longer expected, so nothing else tells you that they have stopped.
+          runbook_url: /runbooks/BackupScheduleRemoved
+
+      - alert: BackupPaused
+        # A pause of some days is work on the cluster. The value is the seconds since the deadline.
+        numbers: {days: 7}
+        expr: |-
+          time() - backup_deadline_timestamp_seconds > ${days} * 86400
+          and on (job, instance, target, item) backup_paused == 1
+        identity: [job, instance, target, item]
+        healthy: backup_paused and on (job, instance, target, item) backup_deadline_timestamp_seconds
+        removed: ${not_scheduled}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            ${span}
+            {{ $labels.target }}: {{ with $labels.item }}${item} {{ end }}is still paused, a backup was due {{ template "span" $value }} ago. Resume it
+          over: >-
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}paused backup alert cleared
+          action: >-
+            ${kind}
+            Resume it{{ if eq $kind "velero" }}: `velero schedule unpause NAME`
+            {{- else if eq $kind "cronjobs" }}: set `suspend: false` in the CronJob{{ end }}. If it is not needed any more, add it to `retired` of the
+            target.
+          description: >-
+            A paused schedule makes no backups and is never overdue, while its old backups may expire.
+          runbook_url: /runbooks/BackupPaused
+
+      - alert: BackupForgotten
+        # The value is the time of its last good backup, or 0.
+        expr: backup_forgotten_timestamp_seconds{reason="old"}
+        identity: [job, instance, target, item]
+        healthy: backup_last_success_timestamp_seconds
+        removed: ${item_gone}
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            ${span}
+            {{ $labels.target }}: {{ with $labels.item }}${item} {{ end }}is no longer watched,
+            {{ if gt $value 0.0 }}its last backup is {{ template "span" (query (printf "vector(time() - %f)" $value) | first | value) }} old
+            {{- else }}it never had a good backup{{ end }}
+          over: >-
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}forgotten backup alert cleared
+          action: >-
+            If it is still needed, start it again. If not, add it to `retired` of the target.
+          description: >-
+            It has made no backup for longer than `forget-after`, and raises no more alerts until it makes one.
+          runbook_url: /runbooks/BackupForgotten
 
       - alert: BackupLost
         # No good backup is left, where there was one.
@@ -193,25 +377,25 @@ groups:
         expr: |-
           backup_last_success_timestamp_seconds == 0
           and on (job, instance, target, item) backup_lost_total > 0
-        while: backup_last_success_timestamp_seconds == 0
+          unless on (job, instance, target, item) ${unscheduled}
+        while: backup_last_success_timestamp_seconds == 0 unless on (job, instance, target, item) ${unscheduled}
         identity: [job, instance, target, item]
-        healthy: backup_last_success_timestamp_seconds
-        removed: ${target_gone}
+        healthy: backup_last_success_timestamp_seconds > 0
+        removed: ${not_scheduled}
         labels:
           severity: critical
         annotations: &lost
           summary: >-
-            {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
-            {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
-            {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+            ${span}
             {{ $labels.target }}:
             {{ with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
-            newest backup{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} was deleted, the last good one is {{ template "span" (. | first | value) }} old
-            {{- else }}all good backups{{ with $labels.item }} of {{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}{{ end }} are GONE. Who deleted them?{{ end }}
+            newest backup{{ with $labels.item }} of ${item}{{ end }} was deleted, the last good one is {{ template "span" (. | first | value) }} old
+            {{- else }}all good backups{{ with $labels.item }} of ${item}{{ end }} are GONE. Who deleted them?{{ end }}
           over: >-
-            {{ $labels.target }}: {{ with $labels.item }}{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}, {{ end }}lost backup alert cleared
+            {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}lost backup alert cleared
           action: >-
-            Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup.
+            Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
+            {{- if $labels.item }}, or add it to `retired` of the target{{ end }}.
           description: >-
             Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or
             somebody who should not have access.
@@ -229,29 +413,32 @@ groups:
         healthy: |-
           backup_lost_total
           and on (job, instance, target, item) backup_last_success_timestamp_seconds
-        removed: ${target_gone}
+        removed: ${item_gone}
         labels:
           severity: warning
         annotations: *lost
 
       - alert: BackupUnreadable
-        # A disk that is only plugged in for its backups is absent most of the time: once it was read, its deadline counts. The label
-        # `state` stays as it was at first; the summary has the current one.
+        # A disk that is only plugged in for its backups is absent most of the time: once it was read, also before a restart of the
+        # exporter, its deadline counts. The label `state` stays as it was at first; the summary has the current one.
         for: 1h
         expr: |-
           label_replace(
             max by (job, instance, item, state) (
-              gjallarhorn_source_state{role="backup",source!="targets",state!~"ok|absent"} == 1
+              gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"} == 1
               or
               (
-                gjallarhorn_source_state{role="backup",source!="targets",state="absent"} == 1
+                gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"} == 1
                 unless on (job, instance, source, item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+                unless on (job, instance, item) label_replace(
+                  group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), "item", "$1", "target", "(.*)"
+                )
               )
             ),
             "target", "$1", "item", "(.*)"
           )
         identity: [job, instance, item]
-        healthy: gjallarhorn_source_state{role="backup",source!="targets"} == 1
+        healthy: gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"} == 1
         removed: ${target_gone}
         labels:
           severity: warning
@@ -268,6 +455,37 @@ groups:
             The exporter cannot read where the backups of {{ $labels.target }} are. They may be fine. If this lasts until the next one is due,
             it counts as overdue.
           runbook_url: /runbooks/BackupUnreadable
+
+      - alert: BackupsLeftOut
+        # The number of targets and items that these rules cannot judge. An item without its deadline lacks the other series too.
+        for: 15m
+        expr: |-
+          sum by (job, instance) (
+            backup_left_out_targets
+            or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})
+          ) > 0
+        identity: [job, instance]
+        healthy: backup_left_out_targets
+        removed: on (job, instance) gjallarhorn_build_info
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: too many backups, {{ printf "%.0f" $value }} {{ if eq $value 1.0 }}is{{ else }}are{{ end }} not fully watched. Run
+            gjallarhorn-exporter explain backup
+          over: >-
+            {{ stripPort $labels.instance }}: too many backups alert cleared
+          action: >-
+            Give the targets fewer items (`group-by`, `exclude`, `retired`), or move some targets to a second exporter.
+          description: >-
+            {{ range query (printf `max(backup_left_out_targets{instance=%q}) > 0` $labels.instance) }}Targets that are not read at all:
+            {{ printf "%.0f" .Value }}. {{ end }}
+            {{- range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance) }}Backups that cannot become
+            overdue: {{ printf "%.0f" .Value }}. {{ end }}
+            {{- range query (printf `topk(1, backup_left_out_items{instance=%q,what="alerts"})` $labels.instance) }}Most is left out of
+            {{ .Labels.target }}. {{ end -}}
+            What is left out raises no alert if it fails.
+          runbook_url: /runbooks/BackupsLeftOut
 
       # For Velero: tells before the next backup fails.
       - alert: BackupStoreUnavailable
@@ -290,3 +508,110 @@ groups:
           description: >-
             Backups cannot be made or restored until the storage is available.
           runbook_url: /runbooks/BackupStoreUnavailable
+
+  # Claims and datasets, each with its copies. `data` is the name, and `reason` stays as it was at first. There may be hundreds of these
+  # alerts for months, so they have a group of their own, and their texts ask Prometheus nothing.
+  - name: gjallarhorn-backup-coverage
+    terms:
+      lists: role="backup",source=~"claims|datasets"
+      # The exporter answers, and does not read this list any more.
+      list_gone: |-
+        on (job, instance) gjallarhorn_build_info
+        unless on (job, instance, type) label_replace(gjallarhorn_source_blocked_seconds{${lists}}, "type", "$1", "source", "(.*)s")
+      # It needs no backup, or somebody else watches that, or it was deleted. Other data that is `unknown` keeps its alert.
+      data_gone: |-
+        ${list_gone}
+        or ${open} and on (job, instance, type, data) (
+          backup_data_state{state=~"scratch|copy"} == 1
+          or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"} == 1
+        )
+        or ${open} and on (job, instance, type) label_replace(gjallarhorn_source_up{${lists}} == 1, "type", "$1", "source", "(.*)s")
+        unless on (job, instance, type, data) backup_data_state
+        unless on (job, instance) gjallarhorn_series_dropped{role="backup"} > 0
+      not_covered: backup_data_state{state=~"none|dropped|late"} == 1
+      covered: backup_data_state{state="covered"} == 1
+      # Parts of texts.
+      data: '{{ $labels.type }} {{ reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data }}'
+      reason: >-
+        {{ if eq $labels.reason "host-path" }}Velero skips hostPath volumes
+        {{- else if eq $labels.reason "same-pool" }}its copies are on the same pool
+        {{- else if eq $labels.reason "excluded" }}{{ or $labels.target "the backup" }} excludes it
+        {{- else if eq $labels.reason "not-replicated" }}it is not replicated with its parent
+        {{- else }}no watched backup includes it{{ end }}
+      mark_as_scratch: >-
+        If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.
+    rules:
+      - alert: BackupDataDropped
+        # What else has the same cause fires earlier, and explains it: that is why it waits an hour more after a schedule was removed.
+        for: 15m
+        expr: |-
+          backup_data_state{state="dropped"} == 1
+          unless on (job, instance, target) time() - backup_removed_timestamp_seconds < 3600
+        while: ${not_covered}
+        identity: [job, instance, type, data]
+        healthy: ${covered}
+        removed: ${data_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: ${data} is no longer backed up, ${reason}
+          over: >-
+            {{ stripPort $labels.instance }}: ${data}, backup alert cleared
+          action: >-
+            Put it back into {{ with $labels.target }}the backup {{ . }}{{ else }}its backup{{ end }}. ${mark_as_scratch}
+          description: >-
+            It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
+          runbook_url: /runbooks/BackupDataDropped
+
+      - alert: BackupMissing
+        # Nothing has become worse, so it is told once. All have the same action and description, which the message then shows.
+        for: 15m
+        expr: backup_data_state{state="none"} == 1
+        while: ${not_covered}
+        identity: [job, instance, type, data]
+        healthy: ${covered}
+        removed: ${data_gone}
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: ${data} has no backup, ${reason}
+          over: >-
+            {{ stripPort $labels.instance }}: ${data}, backup alert cleared
+          action: >-
+            Add it to a backup. ${mark_as_scratch}
+          description: >-
+            This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the
+            default storage of MicroK8s. You are told only once.
+          runbook_url: /runbooks/BackupMissing
+
+      - alert: BackupCoverageUnknown
+        # The list of claims or datasets. The label `state` stays as it was at first.
+        for: 1h
+        expr: |-
+          label_replace(
+            max by (job, instance, source, state) (gjallarhorn_source_state{${lists},state!~"ok|absent"} == 1),
+            "type", "$1", "source", "(.*)s"
+          )
+        identity: [job, instance, source]
+        healthy: gjallarhorn_source_state{${lists},state="ok"} == 1
+        removed: |-
+          ${list_gone}
+          or ${open} and on (job, instance, source) gjallarhorn_source_state{${lists},state="absent"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: cannot list {{ $labels.source }} ({{ $labels.state }}), data without a backup is not found
+            {{- if and (eq $labels.source "claims") (eq $labels.state "denied") }}. Update its RBAC{{ end }}
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.source }}, unreadable list alert cleared
+          action: >-
+            {{ if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
+            Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.
+            {{- else }}See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }} To do without:
+            `coverage: { {{- $labels.source }}: false}` below `backup`.
+          description: >-
+            The backups are still watched, but nobody notices {{ $labels.source }} that are in none of them.
+          runbook_url: /runbooks/BackupCoverageUnknown

@@ -261,6 +261,30 @@ groups:
             crash it would hang.
           runbook_url: /runbooks/SourceLost
 
+      - alert: SeriesLeftOut
+        # More series than the role's limit, or some that the exporter refuses.
+        for: 15m
+        expr: gjallarhorn_series_dropped > 0
+        identity: [job, instance, role]
+        healthy: gjallarhorn_series_dropped
+        removed: on (job, instance) gjallarhorn_build_info
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role }} series left out, alerts may be missing. Run
+            gjallarhorn-exporter explain {{ $labels.role }}
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.role }}, left-out series alert cleared
+          action: >-
+            See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let the role watch less, or report it as a bug if that finds
+            nothing.
+          description: >-
+            {{ range query (printf `topk(1, gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role) }}The role has
+            more series than its limit, above all of {{ .Labels.family }}. {{ end -}}
+            Alerts and dashboards cannot show what is not on the exporter's page.
+          runbook_url: /runbooks/SeriesLeftOut
+
       - alert: RulesFailing
         # Needs Prometheus to scrape itself. A rule that cannot be evaluated never fires.
         for: 5m
@@ -292,7 +316,7 @@ groups:
       - alert: Watchdog
         # Always fires. The router uses it as a heartbeat and raises an alert when it stops. Alertmanager sends nothing when only an
         # annotation changes, and nothing about a silenced alert, so `evidence` lists the alerts that have no data, and those that have
-        # ended.
+        # ended. There may be hundreds of info alerts: 1e10 is added to a time, and taken away again, to sort them last.
         expr: vector(1)
         remembered: false
         labels:
@@ -307,10 +331,10 @@ groups:
           evidence: |-
             {{ $now := query "floor(vector(time()))" | first | value | printf "%.0f" -}}
             running {{ $now }} {{ query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f" }} Watchdog
-            {{- range query `floor(bottomk(100, gjallarhorn:alert:last_seen > 0 and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}))` }}
+            {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
             no_data {{ $now }} {{ printf "%.0f" .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
             {{- end }}
-            {{- range query `floor(topk(100, last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[6h]) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0))` }}
+            {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
             {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
             {{- end }}
 

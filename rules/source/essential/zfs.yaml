@@ -23,11 +23,17 @@ groups:
       redundancy: |-
         zfs_vdev_redundancy_remaining
         and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed > 0
-      # A pool that was never scrubbed counts from the day it was first seen, if there is a report that says so.
+      # A pool that was never scrubbed counts from the day it was first seen, if there is a report that says so. One that comes and
+      # goes has only its times while it is away.
       last_scrub: |-
         zfs_pool_last_scrub_completed_timestamp_seconds
         or on (job, instance, pool)
         (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
+        or on (job, instance, pool)
+        (
+          zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
+          unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
+        )
       # Full is what writers find full: ZFS keeps a reserve, and reservations and quotas take space that is not allocated. Where the
       # exporter has not read what is available for a day, allocated and size decide. They give a lower number.
       percent_full: |-
@@ -433,7 +439,10 @@ groups:
           )
         identity: [job, instance, pool]
         healthy: ${last_scrub}
-        removed: ${pool_removed}
+        removed: |-
+          ${pool_removed}
+          or ${open} and on (job, instance) zfs_up == 1
+          unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
         labels:
           severity: warning
         annotations:
@@ -443,8 +452,11 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub alert cleared
           action: >-
+            {{ if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
+            Import the pool, run `zpool scrub -w {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`, and wait 20 seconds before you export it again.
+            {{- else -}}
             Start one: `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then find out why none ran:
-            `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.
+            `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
           description: >-
             A scrub reads all data and repairs silent corruption while there is still a good copy.
           runbook_url: /runbooks/ZfsScrubOverdue

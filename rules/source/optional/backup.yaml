@@ -7,10 +7,20 @@ groups:
       target_gone: |-
         on (job, instance) gjallarhorn_build_info
         unless on (job, instance, target) backup_target_info
+        unless on (job, instance) ${left_out}
+      left_out: (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+      # The target is gone, or this backup of it was removed, retired, forgotten or replaced by another.
+      item_gone: |-
+        ${target_gone}
+        or ${open} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+        or ${open} and on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
+        unless on (job, instance, target, item) backup_last_success_timestamp_seconds
+        unless on (job, instance) ${left_out}
       # The target can be read and has this backup, so what is not reported about it is not the case.
       listed: |-
         backup_last_success_timestamp_seconds
         unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
+        unless on (job, instance) ${left_out}
       # An exporter that restarts has not lost its copies.
       copies: max by (instance, asset, place) (last_over_time(backup_asset_fresh_copies[1h]))
     rules:
@@ -25,7 +35,7 @@ groups:
         healthy: |-
           ${listed}
           unless on (job, instance, target, item) (backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds)
-        removed: ${target_gone}
+        removed: ${item_gone}
         labels:
           severity: warning
         annotations:
@@ -53,7 +63,7 @@ groups:
         healthy: |-
           backup_in_future_timestamp_seconds
           or ${listed}
-        removed: ${target_gone}
+        removed: ${item_gone}
         labels:
           severity: warning
         annotations:
@@ -131,7 +141,7 @@ groups:
         expr: backup_verify_failed_timestamp_seconds > 0
         identity: [job, instance, target, item]
         healthy: backup_verified_timestamp_seconds
-        removed: ${target_gone}
+        removed: ${item_gone}
         labels:
           severity: warning
         annotations:
@@ -152,7 +162,7 @@ groups:
         expr: floor((time() - backup_verified_timestamp_seconds) / 86400) >= ${days}
         identity: [job, instance, target, item]
         healthy: backup_verified_timestamp_seconds
-        removed: ${target_gone}
+        removed: ${item_gone}
         labels:
           severity: warning
         annotations:

@@ -10,6 +10,7 @@ mod chain;
 mod charts;
 mod clock_set;
 mod contract;
+mod coverage_message;
 mod crash;
 mod dashboards;
 mod first_steps;
