@@ -1,6 +1,6 @@
 title: "Gjallarhorn: backups"
 uid: gjallarhorn-backup
-about: Which backups are overdue, and does each hold what it usually does?
+about: Which backups are overdue, does each hold what it usually does, and which data has none?
 role: backup
 span: 30d
 variables:
@@ -14,7 +14,7 @@ rows:
         title: Problems
         about: >-
           Overdue: no good backup at its deadline; paused schedules do not count. Incomplete or failed: the newest backup left something
-          out, or has nothing to restore.
+          out, or has nothing to restore. No backup: claims and datasets without a copy on other disks.
         steps: [green, orange 1]
         ask:
           - expr: count(@overdue(@)) or 0 * count(backup_deadline_timestamp_seconds{@})
@@ -22,9 +22,16 @@ rows:
             steps: [green, red 1]
             gaps: "@backup_gaps(@)"
           - {expr: "sum(backup_last_success_timestamp_seconds{@} == bool 0)", legend: Never succeeded, gaps: "@backup_gaps(@)"}
-          - expr: count(backup_last_result{@,result=~"partial|failed"} == 1) or 0 * count(backup_last_success_timestamp_seconds{@})
+          - expr: >-
+              count(group by (instance, target, item) (
+                backup_last_result{@,result=~"partial|failed"} == 1 or backup_part_state{@,state=~"missing|empty"} == 1 or @almost_empty(@)
+              ))
+              or 0 * count(backup_last_success_timestamp_seconds{@})
             legend: Incomplete or failed
             gaps: "@backup_gaps(@)"
+          - expr: count(backup_data_state{@host,state=~"none|dropped"} == 1) or 0 * count(backup_data_state{@host})
+            legend: No backup
+            gaps: '@gaps(backup) or backup_data_state{@host,state=~"unknown|new"} == 1'
       - kind: table
         title: Every backup
         about: The worst first. "Age of data" is how far back a restore would go. A backup that is made by hand has no deadline.
@@ -42,7 +49,9 @@ rows:
         columns:
           - of: A
             as: State
-            words: {0: ok green, 1: by hand blue, 2: paused blue, 4: none yet orange, 5: incomplete orange, 6: FAILED red, 7: OVERDUE red}
+            words:
+              {0: ok green, 1: by hand blue, 2: paused blue, 3: shrunk orange, 4: none yet orange, 5: incomplete orange, 6: lacks part orange,
+               7: FAILED red, 8: EMPTY red, 9: OVERDUE red}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
           - {of: B, as: Due in, unit: s}
@@ -51,6 +60,72 @@ rows:
           - {of: E, as: Size, unit: bytes}
           - {of: F, as: Usually, unit: bytes}
           - {of: G, as: Copies}
+          - {of: instance, as: Watched by}
+      - kind: table
+        title: Missing parts
+        about: Volumes, folders and datasets that had data in earlier backups, and are missing or empty in the newest good one.
+        size: [24, 5]
+        list: state
+        ask:
+          - expr: max by (instance, target, item, part, state) (backup_part_state{@,state=~"missing|empty"} == 1)
+            gaps: "@backup_gaps(@)"
+        columns:
+          - {of: state, as: State, words: {missing: missing orange, empty: empty orange}}
+          - {of: part, as: Part, fits: 18}
+          - {of: target, as: Backup, fits: 10}
+          - {of: item, as: Of, fits: 12}
+          - {of: instance, as: Watched by}
+      - kind: table
+        title: Coverage
+        about: >-
+          Every claim and dataset with data, the worst first, and its newest copy. A copy on the same pool is no backup. "Dropped" had a
+          copy that the newest backups lack. "New" has had no time for one. "Scratch" is marked as not needing one.
+        size: [24, 11]
+        by: [instance, type, data]
+        known: "backup_data_state{@host}"
+        ask:
+          - expr: >-
+              max by (instance, type, data, reason) (
+                0 * (backup_data_state{@host,state="covered"} == 1)
+                or 1 * (backup_data_state{@host,state="copy"} == 1)
+                or 2 * (backup_data_state{@host,state="scratch"} == 1)
+                or 3 * (backup_data_state{@host,state="new"} == 1)
+                or 4 * (backup_data_state{@host,state="unknown"} == 1)
+                or 5 * (backup_data_state{@host,state="late"} == 1)
+                or 6 * (backup_data_state{@host,state="none"} == 1)
+                or 7 * (backup_data_state{@host,state="dropped"} == 1)
+              )
+          - {expr: "min by (instance, type, data, tool, place) (time() - backup_data_copy_timestamp_seconds{@host})"}
+        columns:
+          - of: A
+            as: State
+            words:
+              {0: covered green, 1: a copy blue, 2: scratch blue, 3: new blue, 4: unknown grey, 5: late orange, 6: no backup orange,
+               7: dropped red}
+          - {of: data, as: Data, fits: 14}
+          - of: reason
+            as: Why
+            words:
+              none: "- text"
+              host-path: skips hostPath text
+              same-pool: same pool only text
+              excluded: excluded text
+              not-replicated: not replicated text
+              not-included: in no backup text
+              mount: separate mount text
+              storage: pool not known text
+              unnamed: names unknown text
+              pattern: maybe excluded text
+              part: only a part text
+              elsewhere: elsewhere text
+              unreadable: target unread text
+              holds-backups: holds backups text
+          - {of: tool, as: Tool, fits: 15}
+          - {of: B, as: Age of copy, unit: s}
+          - of: place
+            as: Place
+            words: {same-pool: same pool text, other-pool: other pool text, offsite: off-site text, unknown: unknown text}
+          - {of: type, as: Kind}
           - {of: instance, as: Watched by}
       - kind: table
         title: Copies of what must not be lost

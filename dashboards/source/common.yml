@@ -18,7 +18,11 @@ terms:
     gjallarhorn_source_state{role!~"zfs|backup",state=~"absent|unsupported"} == 1
     unless ignoring (state) gjallarhorn_source_last_success_timestamp_seconds
     or gjallarhorn_source_state{role="backup",state="absent"} == 1
-    and ignoring (state) gjallarhorn_source_last_success_timestamp_seconds
+    and on (job, instance, item) (
+      gjallarhorn_source_last_success_timestamp_seconds{role="backup"}
+      or label_join(group by (job, instance, target) (backup_last_success_timestamp_seconds > 0), "item", "", "target")
+    )
+    or gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"} == 1
     or gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
     and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
   # Sources whose last reading failed, or that have missed three readings and five minutes.
@@ -84,16 +88,24 @@ terms:
   short_names: label_replace(label_replace(%1, "disk", "$1", "disk", "(.+)-part[0-9]+"), "disk", "…$1", "disk", ".{3,}(.{8})")
   disks: group by (instance, pool, vdev, disk) (@short_names(zfs_vdev_info{@,disk!=""}) and on (job, instance) up == 1)
   overdue: backup_deadline_timestamp_seconds{%1} < time() unless backup_paused == 1
-  # The first reading of a repository can take minutes.
+  # The first reading of a repository can take minutes. The lists of claims and datasets are no backups.
   backup_gaps: >-
-    @gaps(backup) or gjallarhorn_source_blocked_seconds{@host,role="backup"} unless gjallarhorn_source_up
-    or backup_source_incomplete{%1} == 1
+    (@gaps(backup) or gjallarhorn_source_blocked_seconds{@host,role="backup"} unless gjallarhorn_source_up)
+    unless on (job, instance, source) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}
+    or backup_source_incomplete{%1} == 1 or backup_left_out_targets{@host} > 0 or backup_left_out_items{%1,what!="details"}
+  # The tool calls the newest backup a success, and it does not count.
+  almost_empty: >-
+    backup_last_attempt_timestamp_seconds{%1} > backup_last_success_timestamp_seconds
+    and ignoring (result) backup_last_result{result=~"ok|warning"} == 1
   backup_state: >-
     max by (instance, target, item) (
-      7 + 0 * @overdue(%1)
-      or 6 * (backup_last_result{%1,result="failed"} == 1)
+      9 + 0 * @overdue(%1)
+      or 8 + 0 * @almost_empty(%1)
+      or 7 * (backup_last_result{%1,result="failed"} == 1)
+      or 6 * (backup_part_state{%1,state=~"missing|empty"} == 1)
       or 5 * (backup_last_result{%1,result="partial"} == 1)
       or 4 + (backup_last_success_timestamp_seconds{%1} == 0)
+      or 3 + 0 * (backup_last_size_bytes{%1} < backup_usual_size_bytes / 2 or backup_last_files{%1} < backup_usual_files / 2)
       or 2 * (backup_paused{%1} == 1)
       or (0 * backup_deadline_timestamp_seconds{%1} or 1 + 0 * backup_last_success_timestamp_seconds{%1})
       unless on (instance, target) (

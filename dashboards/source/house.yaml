@@ -148,7 +148,9 @@ rows:
         columns:
           - of: A
             as: State
-            words: {0: ok green, 1: by hand blue, 2: paused blue, 4: none yet orange, 5: incomplete orange, 6: FAILED red, 7: OVERDUE red}
+            words:
+              {0: ok green, 1: by hand blue, 2: paused blue, 3: shrunk orange, 4: none yet orange, 5: incomplete orange, 6: lacks part orange,
+               7: FAILED red, 8: EMPTY red, 9: OVERDUE red}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
           - {of: B, as: Due in, unit: s}

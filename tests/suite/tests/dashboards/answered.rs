@@ -34,6 +34,10 @@ const HOSTS: &[&str] = &["pios-trixie", "names-disagree"];
 
 /// Queries that have no result here: the dashboard, a part of the query, and the reason.
 const EXCUSED: &[(&str, &str, &str)] = &[
+    ("gjallarhorn-backup", "by (instance, target, item, part, state)", "no part is missing; in `shown` one is"),
+    ("gjallarhorn-backup", "count(backup_data_state", "its host has no claims or datasets; in `shown` it has"),
+    ("gjallarhorn-backup", "by (instance, type, data, reason)", "the same"),
+    ("gjallarhorn-backup", "backup_data_copy_timestamp_seconds", "the same"),
     (
         "gjallarhorn-quorum",
         "quorum_raft_snapshot_timestamp_seconds",
