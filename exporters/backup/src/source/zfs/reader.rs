@@ -43,9 +43,9 @@ impl Source for Reader {
         let after = |time| now.saturating_add(time).unwrap_or(now);
         let reading = self.known.read(datasets, &self.config, now);
         if let Err(failure) = tree::check_pool(datasets, &self.config.dataset.0) {
-            // What was read while it left may be incomplete.
-            self.known = Known::default();
             if datasets.machine().state(self.config.dataset.pool()).is_err() {
+                // What was read while it left may be incomplete.
+                self.known = Known::default();
                 self.often_until = Some(after(VISIT));
             }
             self.next_in = Some(OFTEN);
