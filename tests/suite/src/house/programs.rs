@@ -16,7 +16,7 @@ pub enum Tested {
 /// Programs of a small Debian, and of OpenZFS.
 const IN_GUEST: &str = "\
     : [ awk cat cd chgrp chmod cp cut date df diff dmesg du echo export findmnt free getconf grep head hostname hostnamectl \
-    install ip journalctl ls lsblk lsmod mkdir modprobe mount mv printf ps rm sed sha256sum sort ss swapoff sysctl \
+    install ip journalctl ls lsblk lsmod mkdir modprobe mount mv printf ps rm sed sha256sum sleep sort ss swapoff sysctl \
     systemctl systemd-machine-id-setup tail tar tee timedatectl top touch udevadm uname uptime useradd usermod zfs zpool";
 
 /// Other commands, with the test that runs them or the reason why none does.
@@ -66,6 +66,7 @@ const OTHERWISE: &[(&str, &str)] = &[
     ("ssh-copy-id", "needs a second machine"),
     ("ssh-keygen", "is not part of a small Debian"),
     ("ssh-keyscan", "needs a second machine"),
+    ("syncoid", "guest::replication"),
     ("systemctl poweroff", "ends the machine"),
     ("systemctl reboot", "guest::install restarts the machine"),
     ("upsc", "needs a UPS"),
