@@ -1,8 +1,10 @@
 //! The exporter with a real OpenZFS in a virtual machine: a removed disk, a suspended pool, a pool that hangs, and one that
 //! cannot be opened at boot.
 
+mod coverage;
 mod documents;
 mod install;
+mod replication;
 mod snapshots;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
