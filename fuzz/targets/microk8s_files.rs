@@ -8,6 +8,7 @@ use gjallarhorn_role_quorum::parse::{cgroup, files, snapd};
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     let _ = (files::info(text), files::cluster(text), files::number(text), files::snap_version(text));
+    let _ = files::api_servers(text);
     let _ = files::storage_dir(text, "/var/snap/microk8s/current");
     let _ = (cgroup::cpu(text), cgroup::waited(text), snapd::channel(text.as_bytes()));
     let listing = Listing::of(text.lines());

@@ -28,6 +28,8 @@ pub struct Settings {
     pub extra_roots: Option<Vec<u8>>,
     /// Accepts only this certificate (PEM), whoever signed it and whatever its name: that of a server on this machine.
     pub only_certificate: Option<Vec<u8>>,
+    /// Accepts every certificate. Only for a protocol that authenticates and encrypts its messages itself.
+    pub any_certificate: bool,
     /// The client certificate, for servers that ask for one.
     pub identity: Option<Identity>,
     /// Allows `http://` to this machine: 127.0.0.0/8, `::1` and `localhost`.
@@ -51,6 +53,7 @@ impl Default for Settings {
             body_limit: 256 * 1024,
             extra_roots: None,
             only_certificate: None,
+            any_certificate: false,
             identity: None,
             plain_loopback: false,
             plain_local: false,

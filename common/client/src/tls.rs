@@ -49,7 +49,8 @@ impl Tls {
     }
 
     pub(crate) fn for_http(settings: &Settings) -> Result<Tls, Error> {
-        let usual = Trusted::also(settings.extra_roots.as_deref())?;
+        let usual =
+            if settings.any_certificate { Trusted::Any } else { Trusted::also(settings.extra_roots.as_deref())? };
         let trusted = settings.only_certificate.as_deref().map_or(Ok(usual), Trusted::only)?;
         let mut config = config(trusted, settings.identity.as_ref())?;
         config.alpn_protocols = vec![b"http/1.1".to_vec()];

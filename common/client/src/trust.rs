@@ -54,6 +54,8 @@ pub(crate) enum Trusted {
     Also(Vec<CertificateDer<'static>>),
     /// The one with this certificate, whoever signed it and whatever its name.
     Only(CertificateDer<'static>),
+    /// All.
+    Any,
 }
 
 impl Trusted {
@@ -97,6 +99,7 @@ impl ServerCertVerifier for Verifier {
     ) -> Result<ServerCertVerified, rustls::Error> {
         let extra = match &self.trusted {
             Trusted::Also(extra) => extra,
+            Trusted::Any => return Ok(ServerCertVerified::assertion()),
             Trusted::Only(known) if known == certificate => return Ok(ServerCertVerified::assertion()),
             Trusted::Only(_) => return Err(CertificateError::ApplicationVerificationFailure.into()),
         };

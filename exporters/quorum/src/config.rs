@@ -38,7 +38,7 @@ pub struct Config {
     pub peers: Vec<String>,
     /// Host names of nodes, by `host:port` or by host.
     pub nodes: BTreeMap<String, String>,
-    /// The other nodes' exporters. By default they are not asked.
+    /// The other nodes' exporters. By default they are found from the member list.
     pub exporters: Exporters,
 }
 
@@ -46,9 +46,11 @@ pub struct Config {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Exporters {
-    /// The port of the exporter on every member's host.
+    /// `false`: no other exporter is asked.
+    pub enabled: Option<bool>,
+    /// The port of the exporter on every member's host; by default 19134 and 19137.
     pub port: Option<u16>,
-    /// URLs of further exporters: `http://HOST:PORT`.
+    /// URLs of further exporters: `http://HOST:PORT`. Without `port` only these are asked.
     pub addresses: Vec<String>,
     /// The root certificate of exporters that use TLS. With it, those on `port` are asked by `https`.
     pub ca_file: Option<PathBuf>,
@@ -60,7 +62,19 @@ impl Exporters {
     /// Whether any exporter is asked.
     #[must_use]
     pub fn is_on(&self) -> bool {
+        self.enabled != Some(false)
+    }
+
+    /// Whether the configuration says where the exporters are.
+    #[must_use]
+    pub fn is_configured(&self) -> bool {
         self.port.is_some() || !self.addresses.is_empty()
+    }
+
+    /// Whether the configuration says how they are trusted, or how they trust this one.
+    #[must_use]
+    pub fn has_credentials(&self) -> bool {
+        self.ca_file.is_some() || self.credentials_file.is_some()
     }
 }
 
@@ -94,7 +108,8 @@ mod tests {
     fn an_empty_file_gives_the_defaults() {
         let config = parse::<Config>("quorum", "{}").unwrap();
         assert_eq!(config, Config::default());
-        assert!(!config.exporters.is_on());
+        assert!(config.exporters.is_on());
+        assert!(!parse::<Config>("quorum", "exporters: {enabled: false}").unwrap().exporters.is_on());
         assert_eq!(config.lag_limit.get(), 1024);
     }
 

@@ -9,7 +9,7 @@ use gjallarhorn_service::text::{ago, bytes};
 
 use crate::labels::{Authority, HaReason};
 use crate::model::cluster_view::Comparison;
-use crate::model::{ClusterStatus, Peer};
+use crate::model::{ClusterStatus, NodeKind, Peer};
 use crate::parse::wire::Role;
 use crate::role::readings::Assessment;
 use crate::role::{DQLITE_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
@@ -17,6 +17,9 @@ use crate::role::{DQLITE_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_P
 pub(crate) fn text(shared: &Shared, now: Timestamp) -> String {
     let mut out = String::new();
     match shared.assessment() {
+        Some(assessment) if assessment.input.local.kind() != NodeKind::Dqlite => {
+            without_dqlite(&assessment, &shared.config.cluster, &mut out);
+        }
         Some(assessment) => {
             summary(&assessment, &shared.config.cluster, now, &mut out);
             members(shared, &assessment, now, &mut out);
@@ -28,13 +31,45 @@ pub(crate) fn text(shared: &Shared, now: Timestamp) -> String {
     out
 }
 
+/// A node that does not use dqlite says nothing about it, whatever is left in its data folder.
+fn without_dqlite(assessment: &Assessment, cluster: &str, out: &mut String) {
+    let _ = writeln!(out, "Cluster {cluster}.");
+    out.push_str(match assessment.input.local.kind() {
+        NodeKind::Worker => {
+            "This node is a worker and has no datastore. For that, run this on a node of the control plane.\n"
+        }
+        _ => "This node uses etcd, not dqlite: the addon ha-cluster is off, or the datastore is on other machines.\n",
+    });
+    for advice in &assessment.status.advice {
+        let _ = writeln!(out, "{}", advice.sentence);
+    }
+}
+
 fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut String) {
     let status = &assessment.status;
     let own = assessment.input.local.address.as_deref();
     let own =
         own.map_or_else(String::new, |address| format!(", seen from {}", assessment.input.names.name_of(address)));
     let _ = writeln!(out, "Cluster {cluster}{own}.");
-    let _ = writeln!(out, "Survives one more failure: {}. {}.", yes_no(status.ha()), ha_reason(status.ha_reason));
+    let why = match status.ha_reason {
+        HaReason::NoQuorum if !assessment.input.down_causes.is_empty() => {
+            "Not enough voters for a quorum, nothing can be written"
+        }
+        HaReason::VoterOffline if !assessment.input.down_causes.is_empty() => {
+            "A voter is not responding. Do not restart any other node"
+        }
+        HaReason::TooFewMembers if !status.workers.is_empty() => {
+            "Fewer than three members: let workers join again without `--worker`"
+        }
+        reason => ha_reason(reason),
+    };
+    let _ = writeln!(out, "Survives one more failure: {}. {}.", yes_no(status.ha()), why);
+    for (address, cause) in &assessment.input.down_causes {
+        let _ = writeln!(out, "Not responding: {}.", cause.describe(assessment.input.names.name_of(address)));
+    }
+    if !status.workers.is_empty() {
+        let _ = writeln!(out, "Joined as workers, without a datastore: {}.", status.workers.join(", "));
+    }
     let reported = (status.view.authority != Authority::None).then_some(status.ha_reported());
     let _ = writeln!(out, "`microk8s status` says high-availability: {}.", yes_no(reported));
     let (needed, all) = (status.quorum_size(), status.voters.len());
@@ -208,7 +243,7 @@ fn disk(assessment: &Assessment, address: &str, out: &mut String) {
 /// A spare that never answers may have been added without ever running.
 fn silent_spare(role: Role, assessment: &Assessment, address: &str, out: &mut String) {
     let is_silent = assessment.input.peer(address).is_some_and(|peer| !peer.is_up());
-    if role == Role::Spare && is_silent {
+    if role == Role::Spare && is_silent && !assessment.input.down_causes.contains_key(address) {
         out.push_str("      a spare that is not responding: start it, or remove it if it no longer exists\n");
     }
 }
@@ -218,8 +253,10 @@ fn sources(shared: &Shared, now: Timestamp, out: &mut String) {
     out.push_str("\nSources\n");
     let backend = shared.microk8s.backend();
     let backend = backend.display();
+    let uses_dqlite = lock(&shared.readings).kind() == NodeKind::Dqlite;
     for row in shared.results.health(now) {
         let about = match row.source {
+            DQLITE_POLL | RAFT_POLL | EXPORTERS_POLL if !uses_dqlite => continue,
             DQLITE_POLL => "the members, one open connection each".to_owned(),
             RAFT_POLL => format!("this node's datastore, {backend}"),
             MICROK8S_POLL => "MicroK8s' files".to_owned(),
@@ -240,11 +277,11 @@ fn sources(shared: &Shared, now: Timestamp, out: &mut String) {
     failed_exporters(shared, out);
 }
 
-/// Each other exporter without a valid report; or how to configure exporters if there are none.
+/// Each other exporter without a valid report.
 fn failed_exporters(shared: &Shared, out: &mut String) {
     if !shared.config.exporters.is_on() {
         out.push_str(
-            "  The other nodes' exporters are not asked, so their disks cannot be seen: `quorum: exporters: {port: 19134}`.\n",
+            "  The other nodes' exporters are not asked, so their disks cannot be seen: `enabled: false` is set.\n",
         );
         return;
     }

@@ -1,5 +1,6 @@
 //! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
 
+use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -13,8 +14,12 @@ use gjallarhorn_service::{Failure, Timestamp};
 pub use crate::config::Config;
 use crate::explain;
 pub use crate::families::TABLE;
+use crate::model::NodeKind;
 use crate::role::{Quorum, polls};
+use crate::source::identity::IdentityFiles;
 use crate::source::microk8s::Microk8s;
+use crate::source::peer_exporters::Discovery;
+pub use crate::source::peer_exporters::MEMBERS_PATH;
 
 /// What the role watches.
 pub const ABOUT: &str = "Whether the MicroK8s cluster survives one more failure, and which node is safe to stop.";
@@ -37,11 +42,28 @@ pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
     let microk8s = Microk8s::new(root);
     microk8s.check_installed()?;
     let version = microk8s.snap().map_or_else(|_| "of unknown version".to_owned(), |snap| snap.version);
+    match NodeKind::of(microk8s.locks().ok().as_ref()) {
+        NodeKind::Dqlite => {}
+        NodeKind::Worker => return Ok(format!("MicroK8s {version}, a worker")),
+        NodeKind::Etcd => return Ok(format!("MicroK8s {version} with etcd")),
+    }
     let info = microk8s.info()?;
     Ok(match microk8s.cluster_yaml().map(|file| file.members.len()) {
         Ok(count) => format!("MicroK8s {version}, member {} of a cluster of {count}", info.address),
         Err(_) => format!("MicroK8s {version}, member {}", info.address),
     })
+}
+
+/// The JSON response of the exporter at `address` to the query of `safe-to-stop`, which is signed with the cluster's key below
+/// `root`. So that exporter may use TLS and passwords. `None` if the key cannot be read, or if there is no response. Blocks.
+#[must_use]
+pub fn ask_as_member(config: &Config, root: &Path, address: SocketAddr, query: &str) -> Option<Vec<u8>> {
+    let microk8s = Microk8s::new(root);
+    let microk8s = config.backend_folder.iter().fold(microk8s, |microk8s, folder| microk8s.with_backend(folder));
+    let mut discovery = Discovery::new(10 * config.deadline.get()).ok()?;
+    discovery.set_secret(IdentityFiles::new(&microk8s.backend()).current().ok()?.secret.clone());
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().ok()?;
+    runtime.block_on(discovery.ask(&address.ip().to_string(), address.port(), query))
 }
 
 /// The role, ready to run. Its state file is in the folder `state`.

@@ -11,7 +11,7 @@
 use gjallarhorn_metrics::families;
 
 use crate::labels::{
-    Authority, BACKENDS, CERTIFICATES, HaReason, IDENTITY_CHECKS, PHASES, RESOURCES, SERVICES, SegmentState,
+    Authority, BACKENDS, CERTIFICATES, DownCause, HaReason, IDENTITY_CHECKS, PHASES, RESOURCES, SERVICES, SegmentState,
 };
 use crate::parse::files::Lock;
 use crate::parse::wire::Role;
@@ -51,6 +51,10 @@ families! {
         [cluster, backend: BACKENDS, member, address, node, role: Role::WORDS];
     /// The member that this exporter runs on. No sample if the node is not in the member list.
     pub OWN_MEMBER_INFO = gauge "quorum_own_member_info" None [cluster, backend: BACKENDS, node, role: Role::WORDS];
+    /// Why a member does not answer, if the exporter on its host finds a cause.
+    pub MEMBER_DOWN_CAUSE = gauge "quorum_member_down_cause" None [cluster, backend: BACKENDS, node, cause: DownCause::WORDS];
+    /// The nodes that joined as workers, as far as this exporter knows them. They have no datastore.
+    pub WORKER_INFO = gauge "quorum_worker_info" None [cluster, backend: BACKENDS, node];
     /// Whose member list these metrics are based on.
     pub VIEW_AUTHORITY = gauge "quorum_view_authority" None [cluster, backend: BACKENDS, source: Authority::WORDS];
 
@@ -112,12 +116,11 @@ families! {
     pub RAFT_SNAPSHOT_INDEX = gauge "quorum_raft_snapshot_index" None [cluster, backend: BACKENDS];
     /// When the newest snapshot was taken.
     pub RAFT_SNAPSHOT_TIMESTAMP = gauge "quorum_raft_snapshot_timestamp_seconds" Seconds [cluster, backend: BACKENDS];
-    /// Log entries that the peer is behind the longest known log. Only with `exporters:`, since the peer's own exporter
-    /// reports it.
+    /// Log entries that the peer is behind the longest known log. The exporter on its host reports it.
     pub RAFT_LAG = gauge "quorum_raft_lag_entries" None [cluster, backend: BACKENDS, peer, node];
 
     /// 1 if the voter follows the leader but never has its last log entry. Then it does not help the quorum until its
-    /// dqlite is restarted. Only with `exporters:`.
+    /// dqlite is restarted. The exporter on its host reports it.
     pub PEER_STAYS_BEHIND = gauge "quorum_peer_stays_behind" None [cluster, backend: BACKENDS, peer, node];
 
     /// Log segments by state. Without an open segment dqlite cannot write.
@@ -139,7 +142,7 @@ families! {
 
     /// 1 if this check of the node's address and files passes.
     pub IDENTITY_OK = gauge "quorum_identity_ok" None [cluster, backend: BACKENDS, check: IDENTITY_CHECKS];
-    /// When the certificate expires.
+    /// When the certificate expires. Only those that this node uses are reported.
     pub CERTIFICATE_NOT_AFTER = gauge "quorum_certificate_not_after_timestamp_seconds" Seconds
         [cluster, backend: BACKENDS, file: CERTIFICATES];
     /// SHA-256 fingerprint of the certificate that all nodes of the cluster share.

@@ -7,7 +7,40 @@ pub const BACKENDS: &[&str] = &["dqlite"];
 /// Phases of a connection.
 pub const PHASES: &[&str] = &["resolve", "connect", "tls"];
 /// Certificates whose expiry is reported.
-pub const CERTIFICATES: &[&str] = &["cluster.crt", "server.crt", "ca.crt", "front-proxy-client.crt"];
+pub const CERTIFICATES: &[&str] = &[
+    "cluster.crt",
+    "server.crt",
+    "ca.crt",
+    "front-proxy-client.crt",
+    "front-proxy-ca.crt",
+    "apiserver-kubelet-client.crt",
+    "client.crt",
+    "controller.crt",
+    "scheduler.crt",
+    "kubelet.crt",
+    "proxy.crt",
+    "remote-etcd.crt",
+    "remote-etcd-ca.crt",
+    "ca.remote.crt",
+    "server.remote.crt",
+];
+/// Those of a control plane, without that of dqlite. The last two exist only with an etcd on other machines.
+pub const CONTROL_PLANE_CERTIFICATES: &[&str] = &[
+    "server.crt",
+    "ca.crt",
+    "front-proxy-client.crt",
+    "front-proxy-ca.crt",
+    "apiserver-kubelet-client.crt",
+    "client.crt",
+    "controller.crt",
+    "scheduler.crt",
+    "kubelet.crt",
+    "proxy.crt",
+    "remote-etcd.crt",
+    "remote-etcd-ca.crt",
+];
+/// Those of a worker. The last exists only in a cluster with etcd.
+pub const WORKER_CERTIFICATES: &[&str] = &["kubelet.crt", "proxy.crt", "ca.remote.crt", "server.remote.crt"];
 /// Checks of this node's identity: its address is one of this machine's, its address can be resolved, it is in the
 /// member list, and `cluster.yaml` is up to date.
 pub const IDENTITY_CHECKS: &[&str] = &["address_local", "address_resolvable", "in_table", "cluster_yaml_fresh"];
@@ -69,6 +102,43 @@ label_values! {
         VoterOffline = "voter_offline",
         /// A voter answers but cannot write: its disk is full, or its log is behind.
         VoterLagging = "voter_lagging",
+    }
+}
+
+label_values! {
+    /// Why a member does not answer; the first that applies. What a start does not repair comes first.
+    pub enum DownCause {
+        /// Its address in the cluster is not one of its host's.
+        AddressChanged = "address_changed",
+        /// Entries are missing in its log.
+        LogGap = "log_gap",
+        /// Its disk is full.
+        DiskFull = "disk_full",
+        /// `cluster.crt` has expired.
+        CertificateExpired = "certificate_expired",
+        /// MicroK8s does not start dqlite because the node has little memory.
+        LowMemory = "low_memory",
+        /// MicroK8s was stopped with `microk8s stop`.
+        Stopped = "stopped",
+    }
+}
+
+impl DownCause {
+    /// The cause and what to do, as part of a sentence.
+    #[must_use]
+    pub fn describe(self, node: &str) -> String {
+        match self {
+            DownCause::AddressChanged => {
+                format!("{node} no longer has the IP address that it joined with, give it back")
+            }
+            DownCause::LogGap => {
+                format!("the log of {node} has a gap, it has to join again or be restored from a backup")
+            }
+            DownCause::DiskFull => format!("the disk of {node} is full, free up space"),
+            DownCause::CertificateExpired => format!("cluster.crt has expired on {node}, renew it on all members"),
+            DownCause::LowMemory => format!("{node} has too little memory, so MicroK8s does not start dqlite"),
+            DownCause::Stopped => format!("MicroK8s was stopped on {node}, run `microk8s start` there"),
+        }
     }
 }
 

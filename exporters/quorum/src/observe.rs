@@ -8,7 +8,7 @@ use crate::families as f;
 use crate::labels::{Authority, SegmentState};
 use crate::model::cluster_view::Comparison;
 use crate::model::input::has_space_for_segment;
-use crate::model::{ClusterStatus, Peer, PeerAnswer};
+use crate::model::{ClusterStatus, NodeKind, Peer, PeerAnswer};
 use crate::parse::files::Lock;
 use crate::parse::wire::Role;
 use crate::role::readings::{Assessment, Readings};
@@ -28,6 +28,11 @@ pub(crate) fn cluster(assessment: &Assessment, cluster: &str) -> Snapshot {
     let status = &assessment.status;
     out.push_states(&f::HA_REASON, [cluster, DQLITE, ""], status.ha_reason.word());
     out.push_states(&f::VIEW_AUTHORITY, [cluster, DQLITE, ""], status.view.authority.word());
+    status.workers.iter().for_each(|node| out.push(&f::WORKER_INFO, [cluster, DQLITE, node], 1_u64));
+    if assessment.input.local.kind() != NodeKind::Dqlite {
+        safe_to_stop(status, cluster, &mut out);
+        return out.finish();
+    }
     if status.view.authority != Authority::None {
         member_counts(status, cluster, &mut out);
         members(assessment, cluster, &mut out);
@@ -58,6 +63,9 @@ fn members(assessment: &Assessment, cluster: &str, out: &mut SnapshotBuilder) {
         let node = assessment.input.names.name_of(&member.address);
         let labels = [cluster, DQLITE, &member.id.to_string(), &member.address, node, member.role.word()];
         out.push(&f::MEMBER_INFO, labels, 1_u64);
+        if let Some(cause) = assessment.input.down_causes.get(&member.address) {
+            out.push(&f::MEMBER_DOWN_CAUSE, [cluster, DQLITE, node, cause.word()], 1_u64);
+        }
         if assessment.input.local.address.as_ref() == Some(&member.address) {
             out.push(&f::OWN_MEMBER_INFO, [cluster, DQLITE, node, member.role.word()], 1_u64);
         }

@@ -24,6 +24,7 @@ use gjallarhorn_service::results::Results;
 use gjallarhorn_service::{Failure, Timestamp};
 
 use crate::config::Config;
+use crate::model::node_names::NodeNames;
 use crate::observe;
 use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::{self, ExporterReport, OLDEST_VERSION, VERSION};
@@ -85,7 +86,9 @@ impl Quorum {
         let approved = saved.approved.into_iter();
         let approved =
             approved.map(|(address, at)| (address, Timestamp::at(Duration::ZERO, Duration::from_millis(at))));
-        let readings = Readings::restored(saved.was_full, ApprovedStops::restored(approved));
+        let mut names = NodeNames::default();
+        saved.names.iter().for_each(|(address, name)| names.set(address, name));
+        let readings = Readings::restored(saved.was_full, ApprovedStops::restored(approved), names);
         let with_exporters: &[_] = &[DQLITE_POLL, RAFT_POLL, EXPORTERS_POLL];
         let polls = if config.exporters.is_on() { with_exporters } else { &[DQLITE_POLL, RAFT_POLL] };
         let shared = Shared {
@@ -105,23 +108,53 @@ impl Quorum {
 impl Shared {
     /// Answers a request for one of the role's own paths.
     pub(crate) fn answer(self: &Arc<Self>, request: &Head, now: Timestamp) -> Option<Reply> {
-        let shared = Arc::clone(self);
         match request.path() {
-            peer_exporters::PATH => {
-                let fresh = request.query_decoded(peer_exporters::FRESH).is_some();
-                let version = match request.query(peer_exporters::ACCEPTS).and_then(|text| text.parse::<u32>().ok()) {
-                    Some(newest) => newest.clamp(OLDEST_VERSION, VERSION),
-                    None if fresh => VERSION,
-                    None => lock(&self.readings).report_version_for(request.peer.ip()),
-                };
-                Some(Box::pin(async move { shared.report(now, fresh, version).await }))
-            }
-            http::SAFE_TO_STOP => {
-                let node = request.query_decoded("node").filter(|node| !node.is_empty());
-                Some(Box::pin(async move { shared.safe_to_stop(node, now).await }))
-            }
+            peer_exporters::PATH => Some(self.answer_report(request, now)),
+            peer_exporters::MEMBERS_PATH => Some(self.answer_member(request, now)),
+            http::SAFE_TO_STOP => Some(self.answer_safe_to_stop(request, now)),
             _ => None,
         }
+    }
+
+    fn answer_report(self: &Arc<Self>, request: &Head, now: Timestamp) -> Reply {
+        if let Some(name) = request.query(peer_exporters::WORKER) {
+            lock(&self.readings).workers.add(name, request.peer.ip(), now);
+        }
+        let fresh = request.query_decoded(peer_exporters::FRESH).is_some();
+        let version = match request.query(peer_exporters::ACCEPTS).and_then(|text| text.parse::<u32>().ok()) {
+            Some(newest) => newest.clamp(OLDEST_VERSION, VERSION),
+            None if fresh => VERSION,
+            None => lock(&self.readings).report_version_for(request.peer.ip()),
+        };
+        let shared = Arc::clone(self);
+        Box::pin(async move { shared.report(now, fresh, version).await })
+    }
+
+    fn answer_safe_to_stop(self: &Arc<Self>, request: &Head, now: Timestamp) -> Reply {
+        let (shared, node) = (Arc::clone(self), request.query_decoded("node").filter(|node| !node.is_empty()));
+        Box::pin(async move { shared.safe_to_stop(node, now).await })
+    }
+
+    /// Either of the two for a client that has the cluster's key. The server has not asked it for a password.
+    fn answer_member(self: &Arc<Self>, request: &Head, now: Timestamp) -> Reply {
+        let secret = lock(&self.readings).secret.clone();
+        let signed = secret.and_then(|secret| {
+            let challenge = secret.verify(request.uri.query()?, request.header("authorization")?)?;
+            Some((secret, challenge))
+        });
+        let Some((secret, challenge)) = signed else {
+            return Box::pin(async { Answer::text(403, "only for members of this cluster\n") });
+        };
+        let reply = match request.query("node") {
+            Some(_) => self.answer_safe_to_stop(request, now),
+            None => self.answer_report(request, now),
+        };
+        Box::pin(async move {
+            match secret.encrypt(challenge, &reply.await.body) {
+                Some(body) => Answer::of(200, "application/octet-stream", body),
+                None => Answer::text(500, "the response cannot be encrypted\n"),
+            }
+        })
     }
 
     /// Assesses the cluster from the current readings, and stores the samples. Each sample is as old as the reading it
@@ -167,7 +200,11 @@ impl Shared {
         let readings = lock(&self.readings);
         let milliseconds = |at: &Timestamp| u64::try_from(at.monotonic.as_millis()).unwrap_or(u64::MAX);
         let approved = readings.approved_stops().all().map(|(address, at)| (address.clone(), milliseconds(at)));
-        let state = SavedState { was_full: readings.disk_was_full(), approved: approved.collect() };
+        let state = SavedState {
+            was_full: readings.disk_was_full(),
+            approved: approved.collect(),
+            names: readings.learned_names(),
+        };
         drop(readings);
         self.state.store(state);
     }

@@ -188,6 +188,12 @@ impl Route {
         }
     }
 
+    /// The same handler for another path.
+    #[must_use]
+    pub fn at(self, path: &str) -> Route {
+        Route { path: path.to_owned(), ..self }
+    }
+
     /// Also handles every path below: `/v1/x` then matches `/v1/x/y`, but not `/v1/xy`.
     #[must_use]
     pub fn and_below(mut self) -> Route {

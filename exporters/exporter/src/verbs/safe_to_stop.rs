@@ -3,7 +3,7 @@
 //! The running service is asked first, because it has been observing the cluster for longer. Without one, the members are
 //! checked once.
 
-use std::net::SocketAddr;
+use std::net::{SocketAddr, ToSocketAddrs as _};
 use std::process::ExitCode;
 use std::time::Duration;
 
@@ -80,12 +80,27 @@ fn pause() -> anyhow::Result<bool> {
 
 fn ask(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Reply> {
     let running = if paths.root == std::path::Path::new("/") { ask_running(options, path) } else { None };
+    let running = running.or_else(|| ask_as_member(options, paths, path));
     running.map_or_else(|| check_once(options, paths, path), Ok)
 }
 
 fn ask_running(options: &Options, path: &str) -> Option<Reply> {
     let answers = running::addresses(options).into_iter().filter_map(|address| running::ask(&address, path));
     answers.filter(|reply| reply.status != 404).find_map(|reply| serde_json::from_str(&reply.body).ok())
+}
+
+/// Asks a service that has TLS or users. It must be asked, or the other nodes would not learn of a yes.
+fn ask_as_member(options: &Options, paths: &Paths, path: &str) -> Option<Reply> {
+    let is_this_machine = paths.root == std::path::Path::new("/") || !options.listen.is_empty();
+    let (_, query) = path.split_once('?').filter(|_| is_this_machine)?;
+    let config = assembly::settings(options).ok()?.quorum;
+    let full = |address: String| if address.starts_with(':') { format!("127.0.0.1{address}") } else { address };
+    let mut addresses =
+        running::addresses(options).into_iter().filter_map(|one| full(one).to_socket_addrs().ok()?.next());
+    addresses.find_map(|address| {
+        let body = gjallarhorn_role_quorum::exporter::ask_as_member(&config, &paths.root, address, query)?;
+        serde_json::from_slice(&body).ok()
+    })
 }
 
 /// Checks the members of the cluster once.

@@ -37,7 +37,9 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
         for kind in ROLES {
             site = site.link(&format!("/explain/{}", kind.name), "Current state, sources and alerts of the role");
         }
-        let site = site.route(explanations.route()).fallback(manager.roles().answers());
+        // The role checks itself that these requests come from a member of its cluster, which has no user here.
+        let members = manager.roles().answers().at(gjallarhorn_role_quorum::exporter::MEMBERS_PATH).guard(|_| Ok(()));
+        let site = site.route(members).route(explanations.route()).fallback(manager.roles().answers());
         // The lock is held while files are read and written. Only the threads for reload and discovery take it, never the event
         // loop.
         let manager = Arc::new(Mutex::new(manager));

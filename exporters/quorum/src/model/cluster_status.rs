@@ -28,6 +28,8 @@ pub struct ClusterStatus {
     pub members_online: Option<[usize; 3]>,
     /// The failure domains of the effective voters.
     pub failure_domains: Option<FailureDomains>,
+    /// The names of the nodes that are known to be workers.
+    pub workers: Vec<String>,
     /// The first reason why one more failure is not survived.
     pub ha_reason: HaReason,
     /// For each node whether it may be stopped.
@@ -118,6 +120,7 @@ impl ClusterStatus {
             redundancy: redundancy(&view, &voters, input),
             failure_domains: failure_domains(&voters, input),
             ha_reason: HaReason::Unreachable,
+            workers: Vec::new(),
             advice: Vec::new(),
             safe_to_change: None,
             view,
@@ -243,7 +246,12 @@ fn no_redundancy(cluster: &ClusterStatus) -> HaReason {
         return HaReason::VotersNotPromoted;
     }
     let is_lagging = |status: &VoterStatus| {
-        status.stays_behind() || matches!(status, VoterStatus::Failed(VoterFault::CannotWrite | VoterFault::Lagging(_)))
+        status.stays_behind()
+            || matches!(
+                status,
+                VoterStatus::Failed(VoterFault::CannotWrite | VoterFault::Lagging(_))
+                    | VoterStatus::Unverified(Uncertainty::LastSeenFailing)
+            )
     };
     let any_offline = cluster.voters.iter().any(|(_, status)| !status.is_effective() && !is_lagging(status));
     if any_offline { HaReason::VoterOffline } else { HaReason::VoterLagging }

@@ -1,9 +1,12 @@
 //! Everything that is known about the cluster at one moment. Readings that are too old are not in it.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
 use std::time::Duration;
 
+use super::node_kind::NodeKind;
 use super::node_names::NodeNames;
+use crate::labels::DownCause;
 use crate::parse::files::Lock;
 use crate::parse::wire::Leader;
 use crate::source::dqlite::PeerFailure;
@@ -102,11 +105,28 @@ pub struct LocalNode {
 }
 
 impl LocalNode {
+    /// What it does for the datastore.
+    #[must_use]
+    pub fn kind(&self) -> NodeKind {
+        NodeKind::of(self.locks.as_ref())
+    }
+
     /// Whether a lock file is known to exist.
     #[must_use]
     pub fn has_lock(&self, lock: Lock) -> bool {
         self.locks.as_ref().is_some_and(|locks| locks.contains(&lock))
     }
+}
+
+/// A reason outside the datastore why no node should be stopped now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Objection {
+    /// The name of the node that it is about, which itself may be stopped; empty if it is about none.
+    pub node: String,
+    /// Whether it makes a yes a "no". Otherwise it makes it "cannot tell".
+    pub is_certain: bool,
+    /// The reason and what to do, as part of a sentence.
+    pub reason: String,
 }
 
 /// What the status of the cluster is computed from.
@@ -120,6 +140,14 @@ pub struct Input {
     pub cluster_yaml: Option<Vec<Member>>,
     /// Disks by address of the member.
     pub disks: BTreeMap<String, Disk>,
+    /// Members whose disks cannot be seen now, and that could not write when they were last seen.
+    pub last_seen_failing: BTreeSet<String>,
+    /// Why members do not answer, by address, as far as that is known.
+    pub down_causes: BTreeMap<String, DownCause>,
+    /// The workers by their names in lower case, each with its address if that is known.
+    pub workers: BTreeMap<String, Option<IpAddr>>,
+    /// Reasons outside the datastore why no node should be stopped.
+    pub objections: Vec<Objection>,
     /// What the other exporters can reach.
     pub reachability: Vec<Reachability>,
     /// Members whose stop was approved and that were not seen down since, with the time since the approval.

@@ -1,6 +1,7 @@
 //! The state of the cluster, computed from everything that is known at one moment. Pure. Start at [`assess`].
 //!
 //! - [`input`]: what is known. Whoever fills it in leaves out readings that are too old.
+//! - [`node_kind`]: whether this node has a datastore at all.
 //! - [`cluster_view`]: whose member list is used, and who is the confirmed leader.
 //! - [`voter_status`]: whether a voter works, and why that may be uncertain.
 //! - [`cluster_status`]: quorum, margin, tolerable failures, and why one more failure is not survived.
@@ -14,13 +15,16 @@ pub mod cluster_status;
 pub mod cluster_view;
 pub mod history;
 pub mod input;
+pub mod node_kind;
 pub mod node_names;
 pub mod safe_to_stop;
+mod stop_outside;
 pub mod voter_status;
 
 pub use cluster_status::{ClusterStatus, SafeToStop, StopAdvice};
 pub use cluster_view::ClusterView;
-pub use input::{Disk, Input, LocalNode, Member, Peer, PeerAnswer, Reachability};
+pub use input::{Disk, Input, LocalNode, Member, Objection, Peer, PeerAnswer, Reachability};
+pub use node_kind::NodeKind;
 pub use voter_status::{Uncertainty, VoterFault, VoterStatus};
 
 /// Computes the status of the cluster from what is known.
@@ -30,6 +34,7 @@ pub fn assess(input: &Input) -> ClusterStatus {
     cluster.ha_reason = cluster_status::ha_reason(&cluster, input);
     cluster.advice = safe_to_stop::advise_all(&cluster, input);
     cluster.safe_to_change = safe_to_stop::safe_to_change(&cluster, input);
+    stop_outside::add(&mut cluster, input);
     cluster
 }
 

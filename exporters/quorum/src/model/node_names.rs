@@ -17,6 +17,17 @@ impl NodeNames {
         }
     }
 
+    /// Every address or host with its name.
+    pub fn all(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.0.iter().map(|(address, name)| (address.as_str(), name.as_str()))
+    }
+
+    /// Whether the node at an address has a name.
+    #[must_use]
+    pub fn has_name(&self, address: &str) -> bool {
+        self.0.contains_key(address) || self.0.contains_key(host(address))
+    }
+
     /// The name of the node at an address.
     #[must_use]
     pub fn name_of<'a>(&'a self, address: &'a str) -> &'a str {
@@ -31,10 +42,12 @@ impl NodeNames {
         named.next().map(|(address, _)| address.as_str())
     }
 
-    /// Whether `text` is the id, address, host or name of this member; upper and lower case are the same.
+    /// Whether `text` is the id, address, host or name of this member, with or without its domain; upper and lower case are the same.
     #[must_use]
     pub fn matches(&self, text: &str, member: &Member) -> bool {
-        let names = [member.address.as_str(), host(&member.address), self.name_of(&member.address)];
+        let name = self.name_of(&member.address);
+        let short = name.split('.').next().filter(|_| self.has_name(&member.address)).unwrap_or(name);
+        let names = [member.address.as_str(), host(&member.address), name, short];
         names.iter().any(|name| name.eq_ignore_ascii_case(text)) || (member.id != 0 && member.id.to_string() == text)
     }
 }
@@ -62,6 +75,10 @@ mod tests {
         for text in ["", "8", "10.0.0", "pi"] {
             assert!(!names.matches(text, &member), "{text}");
         }
+        let mut long = NodeNames::default();
+        assert!(!long.matches("10", &member));
+        long.set("10.0.0.2:19001", "pi-2.lan");
+        assert!(long.matches("pi-2", &member) && long.matches("pi-2.lan", &member));
         assert_eq!((names.address_of("PI-2"), names.address_of("pi-3")), (Some("10.0.0.2"), None));
         assert_eq!((names.name_of("10.0.0.2:19001"), names.name_of("[fe80::1]:19001")), ("pi-2", "fe80::1"));
     }

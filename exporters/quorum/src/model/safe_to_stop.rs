@@ -208,9 +208,7 @@ fn reaches(observer: &str, address: &str, input: &Input) -> Option<bool> {
     report.up.get(address).copied()
 }
 
-/// How to make the other nodes' disks visible.
-const CONFIGURE_EXPORTERS: &str = "; list the other nodes' exporters under `quorum: exporters:`";
-/// What to do if exporters are configured and one does not answer.
+/// What to do if the exporter of another node does not answer.
 const CHECK_EXPORTERS: &str = "; check that gjallarhorn-exporter is running on every node";
 /// A temporary uncertainty ends within this time.
 const WAIT: &str = "; ask again in half a minute";
@@ -315,7 +313,6 @@ fn unverified_voters(member: &Member, cluster: &ClusterStatus, input: &Input) ->
         others.iter().any(|(_, status)| matches!(status, VoterStatus::Unverified(reason) if is(reason)))
     };
     let hint = match any(Uncertainty::needs_other_exporters) {
-        true if input.reachability.is_empty() => CONFIGURE_EXPORTERS,
         true => CHECK_EXPORTERS,
         // The reason itself says what to do.
         false if any(Uncertainty::needs_restart) => "",

@@ -41,6 +41,8 @@ pub enum Uncertainty {
     NotSeenInSync,
     /// It follows the leader but has stayed behind for half a minute: it does not acknowledge the last entry.
     StaysBehind,
+    /// Its disk cannot be seen now, and it could not write when that was last seen.
+    LastSeenFailing,
     /// It does not answer this node, but answers the member at this address.
     ReachableFrom(String),
     /// It has not been probed yet, or its answer is too old.
@@ -89,7 +91,9 @@ impl VoterStatus {
     /// Whether it counts as effective: it answers and is not known to be unable to write.
     #[must_use]
     pub fn is_effective(&self) -> bool {
-        matches!(self, VoterStatus::Verified | VoterStatus::Unverified(_)) && !self.stays_behind()
+        matches!(self, VoterStatus::Verified | VoterStatus::Unverified(_))
+            && !self.stays_behind()
+            && *self != VoterStatus::Unverified(Uncertainty::LastSeenFailing)
     }
 
     /// Whether it answers but its log stays behind the leader's.
@@ -166,6 +170,7 @@ impl Uncertainty {
             Uncertainty::StaysBehind => {
                 format!("{node} follows the leader but never has its last write, restart MicroK8s on {node}")
             }
+            Uncertainty::LastSeenFailing => format!("{node} could not write when its disk was last seen"),
             Uncertainty::ReachableFrom(other) => {
                 format!("{node} responds to {} but not to this node", names.name_of(other))
             }
@@ -182,7 +187,7 @@ impl Uncertainty {
     /// Whether a report of another node's exporter would resolve it.
     #[must_use]
     pub fn needs_other_exporters(&self) -> bool {
-        matches!(self, Uncertainty::DiskUnknown | Uncertainty::LeaderDiskUnknown)
+        matches!(self, Uncertainty::DiskUnknown | Uncertainty::LeaderDiskUnknown | Uncertainty::LastSeenFailing)
     }
 }
 
@@ -203,6 +208,9 @@ fn uncertainty(address: &str, named: Option<&str>, view: &ClusterView, input: &I
     let is_leader = view.leader.as_ref().is_some_and(|leader| leader.address == address);
     if disk.is_some_and(|disk| disk.stays_behind) && !is_leader {
         return Some(Uncertainty::StaysBehind);
+    }
+    if input.last_seen_failing.contains(address) {
+        return Some(Uncertainty::LastSeenFailing);
     }
     if view.leader.as_ref().is_some_and(|leader| named != Some(leader.address.as_str())) {
         return Some(Uncertainty::NotFollowing);

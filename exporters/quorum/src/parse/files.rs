@@ -77,6 +77,17 @@ pub fn cluster(text: &str) -> Result<Vec<Member>, Malformed> {
     rows.into_iter().map(member).collect()
 }
 
+/// The addresses of the API servers in a worker's `args/traefik/provider.yaml`, which MicroK8s keeps up to date.
+///
+/// # Errors
+/// [`Malformed`].
+pub fn api_servers(text: &str) -> Result<Vec<String>, Malformed> {
+    let file: yaml_serde::Value = yaml_serde::from_str(text)?;
+    let servers = file["tcp"]["services"]["kube-apiserver"]["loadBalancer"]["servers"].as_sequence();
+    let addresses = servers.into_iter().flatten().filter_map(|server| server["address"].as_str());
+    Ok(addresses.take(MAX_MEMBERS).map(str::to_owned).collect())
+}
+
 /// Reads a file that contains one number, as `failure-domain` does.
 ///
 /// # Errors

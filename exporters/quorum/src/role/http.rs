@@ -7,7 +7,7 @@ use gjallarhorn_service::http::Answer;
 use serde::Serialize;
 
 use super::readings::Assessment;
-use crate::model::{SafeToStop, StopAdvice};
+use crate::model::{NodeKind, SafeToStop, StopAdvice};
 
 /// The path that says whether a node may be stopped: `?node=` with a member's id, address, host or host name.
 pub(super) const SAFE_TO_STOP: &str = "/v1/safe-to-stop";
@@ -73,6 +73,23 @@ impl StopResponse {
 /// Whether the member that `node` names may be stopped. The last probes may be `limit` old.
 pub(super) fn safe_to_stop(node: &str, assessment: &Assessment, now: Timestamp, limit: Duration) -> StopResponse {
     let cannot_tell = |why: String| StopResponse::cannot_tell(node, &why);
+    let (advice, input) = (&assessment.status.advice, &assessment.input);
+    let is_worker = |one: &&StopAdvice| {
+        let address = input.workers.get(&one.node).copied().flatten();
+        let is_meant =
+            one.node.eq_ignore_ascii_case(node) || address.is_some_and(|address| node.parse() == Ok(address));
+        is_meant && assessment.status.workers.contains(&one.node)
+    };
+    if let Some(worker) = advice.iter().find(is_worker) {
+        return StopResponse::new(node, worker.safe_to_stop, worker.sentence.clone());
+    }
+    match input.local.kind() {
+        NodeKind::Dqlite => {}
+        NodeKind::Worker => {
+            return cannot_tell("this node is a worker; run this on a node of the control plane".to_owned());
+        }
+        NodeKind::Etcd => return cannot_tell("this node does not use dqlite".to_owned()),
+    }
     let Some(probed) = assessment.probed else {
         return cannot_tell(match &assessment.probe_error {
             Some(why) => format!("the members cannot be asked: {why}"),
@@ -83,8 +100,7 @@ pub(super) fn safe_to_stop(node: &str, assessment: &Assessment, now: Timestamp, 
     if age > limit {
         return cannot_tell(format!("the members were last asked {} s ago; ask again in half a minute", age.as_secs()));
     }
-    let advice = &assessment.status.advice;
-    let names = &assessment.input.names;
+    let names = &input.names;
     let matching: Vec<&StopAdvice> = advice.iter().filter(|one| names.matches(node, &one.member)).collect();
     match &matching[..] {
         [one] => {
@@ -99,11 +115,16 @@ pub(super) fn safe_to_stop(node: &str, assessment: &Assessment, now: Timestamp, 
 
 /// Why no member has this name. One that the configuration knows was removed, or has not joined yet.
 fn not_found(node: &str, assessment: &Assessment) -> String {
-    let members = list(assessment.status.advice.iter());
-    match assessment.input.names.address_of(node) {
-        Some(address) if assessment.status.view.is_authoritative() => {
+    let (status, names) = (&assessment.status, &assessment.input.names);
+    let members = list(status.advice.iter().filter(|one| !status.workers.contains(&one.node)));
+    let unnamed = status.view.members.iter().any(|member| !names.has_name(&member.address));
+    match names.address_of(node) {
+        Some(address) if status.view.is_authoritative() => {
             format!("{address} is not a member: it was removed, or never joined; the members are {members}")
         }
+        _ if unnamed => format!(
+            "no member is known by that name; the members are {members}; a name is learned from the exporter on its host"
+        ),
         _ => format!("there is no member of that name; the members are {members}"),
     }
 }

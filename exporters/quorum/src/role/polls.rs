@@ -1,5 +1,7 @@
 //! The polls. Each reads a source, stores what it read where all threads can see it, and assesses the cluster again.
 
+mod exporters;
+
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -10,14 +12,14 @@ use gjallarhorn_service::role::{Pace, Poll};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use super::readings::{Reading, Readings};
-use super::{DISK_TIMEOUT, DQLITE_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
-use crate::model::node_names::host;
+use super::{DQLITE_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
+use crate::model::NodeKind;
 use crate::source::dqlite::{DqliteClient, Resolver, Timeouts};
 use crate::source::identity::IdentityFiles;
 use crate::source::node_files::NodeFiles;
-use crate::source::peer_exporters::PeerExporters;
 use crate::source::raft::{DataFolder, Store};
 use crate::source::snapd;
+use exporters::ExportersPoll;
 
 /// How often snapd is asked: a channel is changed by hand, before an upgrade.
 const SNAPD_INTERVAL: Duration = Duration::from_secs(600);
@@ -72,10 +74,13 @@ impl Shared {
     /// Reads MicroK8s' files.
     fn read_files(&self, now: Timestamp) -> Result<(), Failure> {
         let files = NodeFiles::read(&self.microk8s, &self.root);
-        for (file, failure) in files.outcomes() {
-            self.results.report(MICROK8S_POLL, file, now, failure);
+        let outcomes = files.outcomes();
+        for (file, failure) in &outcomes {
+            self.results.report(MICROK8S_POLL, file, now, *failure);
         }
-        self.results.found(files.info.is_ok());
+        let present = outcomes.iter().map(|(file, _)| *file).chain(["cluster"]).map(str::to_owned).collect();
+        self.results.withdraw_others(MICROK8S_POLL, &present);
+        self.results.found(files.info.is_ok() || files.kind != NodeKind::Dqlite);
         let all_failed = files.info.as_ref().err().filter(|_| files.cluster_yaml.is_err() && files.locks.is_err());
         let outcome = all_failed.map_or(Ok(()), |failure| {
             Err(Failure::new(failure.kind, "read", "any of MicroK8s' files").because(chain(failure)))
@@ -85,13 +90,17 @@ impl Shared {
         outcome
     }
 
-    /// dqlite's data folder, and the id of this node's member (0 if unknown). Reads the files first if that has not
-    /// been done: the first rounds of all polls begin at the same time.
-    fn data_folder_and_id(&self, now: Timestamp) -> (PathBuf, u64) {
+    /// The kind of this node. Reads the files first if that has not been done: the first rounds of all polls begin at the same time.
+    pub(super) fn node_kind(&self, now: Timestamp) -> NodeKind {
         if lock(&self.readings).files.is_none() {
             // The files' own poll reports the failure.
             let _ = self.read_files(now);
         }
+        lock(&self.readings).kind()
+    }
+
+    /// dqlite's data folder, and the id of this node's member (0 if unknown).
+    fn data_folder_and_id(&self) -> (PathBuf, u64) {
         let readings = lock(&self.readings);
         let files = readings.files.as_ref().map(|reading| &reading.value);
         let id = files.and_then(|files| files.info.as_ref().ok()).map_or(0, |info| info.id);
@@ -99,7 +108,7 @@ impl Shared {
     }
 
     /// Changes the readings, and assesses the cluster again.
-    fn update(&self, now: Timestamp, change: impl FnOnce(&mut Readings)) {
+    pub(super) fn update(&self, now: Timestamp, change: impl FnOnce(&mut Readings)) {
         change(&mut lock(&self.readings));
         self.assess(now);
     }
@@ -118,6 +127,12 @@ impl DqlitePoll {
 
     fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
         let complete = self.shared.on_demand.take_request(DQLITE_POLL);
+        if self.shared.node_kind(now) != NodeKind::Dqlite {
+            self.client = None;
+            self.shared.update(now, Readings::forget_dqlite);
+            self.shared.on_demand.finished(DQLITE_POLL, now, complete);
+            return Ok(());
+        }
         let outcome = self.probe_members(now, complete);
         if let Err(failure) = &outcome {
             let error = chain(failure);
@@ -131,8 +146,9 @@ impl DqlitePoll {
     /// the numbers are complete. A complete round also probes members that failed a moment ago.
     fn probe_members(&mut self, now: Timestamp, complete: bool) -> Result<(), Failure> {
         let shared = Arc::clone(&self.shared);
-        let (identity, client) = self.client(now)?;
+        let (identity, client) = self.client()?;
         let identity = identity.current()?;
+        lock(&shared.readings).secret.clone_from(&identity.secret);
         if complete {
             client.end_backoff();
         }
@@ -153,8 +169,8 @@ impl DqlitePoll {
         Ok(())
     }
 
-    fn client(&mut self, now: Timestamp) -> Result<(&mut IdentityFiles, &mut DqliteClient), Failure> {
-        let (folder, id) = self.shared.data_folder_and_id(now);
+    fn client(&mut self) -> Result<(&mut IdentityFiles, &mut DqliteClient), Failure> {
+        let (folder, id) = self.shared.data_folder_and_id();
         if self.client.as_ref().is_none_or(|(known, ..)| *known != folder) {
             let identity = IdentityFiles::new(&folder);
             let client = DqliteClient::new(timeouts(self.shared.config.deadline.get()), Resolver::default(), id)?;
@@ -183,7 +199,15 @@ impl RaftPoll {
     }
 
     fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
-        let (path, _) = self.shared.data_folder_and_id(now);
+        if self.shared.node_kind(now) != NodeKind::Dqlite {
+            self.folder = None;
+            self.shared.results.withdraw_others(RAFT_POLL, &BTreeSet::new());
+            self.shared.update(now, |readings| readings.store = None);
+            self.shared.save_state();
+            self.shared.on_demand.finished(RAFT_POLL, now, true);
+            return Ok(());
+        }
+        let (path, _) = self.shared.data_folder_and_id();
         if self.folder.as_ref().is_none_or(|folder| folder.path() != path) {
             self.folder = Some(DataFolder::new(&path));
         }
@@ -213,59 +237,4 @@ impl RaftPoll {
             self.shared.results.report(RAFT_POLL, part, now, failure);
         }
     }
-}
-
-struct ExportersPoll {
-    shared: Arc<Shared>,
-    client: Option<PeerExporters>,
-}
-
-impl ExportersPoll {
-    fn new(shared: &Arc<Shared>) -> ExportersPoll {
-        ExportersPoll { shared: Arc::clone(shared), client: None }
-    }
-
-    /// A round fails only if no exporter answers.
-    fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
-        let fresh = self.shared.on_demand.take_request(EXPORTERS_POLL);
-        self.shared.data_folder_and_id(now);
-        let client = match self.client.take() {
-            Some(client) => client,
-            None => PeerExporters::new(self.shared.config.deadline.get(), &self.shared.config.exporters)?,
-        };
-        // The log here must be read before the leader's, or the two cannot be compared.
-        client.block_on(self.shared.on_demand.wait(&[RAFT_POLL], now, DISK_TIMEOUT));
-        let own_index = lock(&self.shared.readings).last_index_since(now);
-        let reports = client.fetch_all(&self.urls(), fresh);
-        let all_failed = !reports.is_empty() && reports.iter().all(|(_, report)| report.is_err());
-        // After a failure the next round reads certificate and password again, because they may have been replaced.
-        self.client = Some(client).filter(|_| !all_failed);
-        let failure = reports.iter().find_map(|(url, report)| {
-            let failure = report.as_ref().err()?;
-            Some(Failure::new(failure.kind, "ask", format!("the exporter at {url}, and any other")))
-        });
-        self.shared.update(now, |readings| readings.add_reports(now, own_index, reports, &self.shared.config));
-        self.shared.on_demand.finished(EXPORTERS_POLL, now, fresh);
-        failure.filter(|_| all_failed).map_or(Ok(()), Err)
-    }
-
-    /// The exporter on the host of every other member, and those that the configuration names.
-    fn urls(&self) -> Vec<String> {
-        let config = &self.shared.config;
-        let readings = lock(&self.shared.readings);
-        let own = readings.own_address();
-        let mut all = config.exporters.addresses.clone();
-        if let Some(port) = config.exporters.port {
-            let others = readings.addresses(config).into_iter().filter(|address| Some(address) != own.as_ref());
-            let scheme = if config.exporters.ca_file.is_some() { "https" } else { "http" };
-            all.extend(others.map(|address| url(scheme, host(&address), port)));
-        }
-        all.sort();
-        all.dedup();
-        all
-    }
-}
-
-fn url(scheme: &str, host: &str, port: u16) -> String {
-    if host.contains(':') { format!("{scheme}://[{host}]:{port}") } else { format!("{scheme}://{host}:{port}") }
 }

@@ -5,21 +5,26 @@
 
 mod approved_stops;
 mod disk_full;
+mod down_cause;
 mod log_sync;
 mod max_rtt;
 mod model_input;
 mod versions;
+mod workers;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_service::{Failure, Timestamp};
 
 use crate::config::Config;
 use crate::model::history::History;
+use crate::model::input::has_space_for_segment;
 use crate::model::node_names::NodeNames;
-use crate::model::{ClusterStatus, Input, Member, assess};
+use crate::model::{ClusterStatus, Input, Member, NodeKind, assess};
 use crate::parse::wire::Role;
+use crate::source::cluster_secret::ClusterSecret;
 use crate::source::dqlite::{ConnectTimes, PeerFailure, ProbeResult};
 use crate::source::node_files::NodeFiles;
 use crate::source::peer_exporters::ExporterReport;
@@ -29,6 +34,7 @@ pub(crate) use approved_stops::ApprovedStops;
 use disk_full::{Contact, DiskFull};
 use log_sync::LogSync;
 pub(crate) use max_rtt::MaxRtt;
+pub(crate) use workers::{Workers, is_host_name};
 
 /// The least time for which a reading is used.
 const MIN_MAX_AGE: Duration = Duration::from_secs(15);
@@ -73,6 +79,12 @@ pub(crate) struct Readings {
     pub(crate) channel: Option<Reading<String>>,
     /// The reports of the other exporters.
     pub(crate) reports: Option<Reading<Vec<ReportResult>>>,
+    /// What the exporters of the cluster know each other by, once the key was read.
+    pub(crate) secret: Option<Arc<ClusterSecret>>,
+    /// The workers that have named themselves.
+    pub(crate) workers: Workers,
+    /// Members that could not write when their disks were last seen, and when that was.
+    last_seen_failing: BTreeMap<String, Timestamp>,
     /// The last index of this node's log just before those reports were requested.
     index_before_reports: Option<u64>,
     /// Elections, time without a leader, and stalled logs.
@@ -123,9 +135,37 @@ impl Assessment {
 }
 
 impl Readings {
-    /// What an earlier run of the exporter saved: whether this node's disk was full, and whose stop was approved.
-    pub(crate) fn restored(disk_was_full: bool, approved_stops: ApprovedStops) -> Readings {
-        Readings { disk_full: DiskFull::restored(disk_was_full), approved_stops, ..Readings::default() }
+    /// What an earlier run of the exporter saved: whether this node's disk was full, whose stop was approved, and host names.
+    pub(crate) fn restored(disk_was_full: bool, approved_stops: ApprovedStops, host_names: NodeNames) -> Readings {
+        Readings { disk_full: DiskFull::restored(disk_was_full), approved_stops, host_names, ..Readings::default() }
+    }
+
+    /// The kind of this node.
+    pub(crate) fn kind(&self) -> NodeKind {
+        self.files.as_ref().map(|reading| reading.value.kind).unwrap_or_default()
+    }
+
+    /// Drops what is known of dqlite: this node does not use it.
+    pub(crate) fn forget_dqlite(&mut self) {
+        (self.probes, self.probe_error, self.secret, self.leader) = (None, None, None, None);
+        (self.disk_full, self.log_sync) = Default::default();
+        self.members.clear();
+        self.last_answers.clear();
+    }
+
+    /// The host names of the members that other exporters have reported.
+    pub(crate) fn learned_names(&self) -> BTreeMap<String, String> {
+        let names =
+            self.host_names.all().filter(|(address, _)| self.members.is_empty() || self.members.contains(*address));
+        names.map(|(address, name)| (address.to_owned(), name.to_owned())).collect()
+    }
+
+    /// Notes which of the disks that can be seen now cannot be written.
+    fn note_failing_disks(&mut self, now: Timestamp, input: &Input) {
+        self.last_seen_failing.retain(|address, _| input.last_seen_failing.contains(address));
+        let failing =
+            input.disks.iter().filter(|(_, disk)| !has_space_for_segment(disk.free_bytes) || disk.stays_behind);
+        self.last_seen_failing.extend(failing.map(|(address, _)| (address.clone(), now)));
     }
 
     /// Stores a round of probes, and updates everything that is observed over time.
@@ -149,6 +189,7 @@ impl Readings {
         if let Some(index) = input.highest_index() {
             self.history.add_highest_index(now, index);
         }
+        self.note_failing_disks(now, &input);
         let status = assess(&input);
         self.update_disk_full(now, &input, &status);
         self.leader.clone_from(&status.view.leader);
@@ -236,9 +277,15 @@ impl Readings {
             if let Some(address) = report.address.as_ref().filter(|address| self.members.contains(*address)) {
                 self.host_names.set(address, &report.host);
             }
+            for (address, name) in report.names.iter().filter(|(address, _)| self.members.contains(*address)) {
+                if !self.host_names.has_name(address) {
+                    self.host_names.set(address, name);
+                }
+            }
         }
         self.reports = Some(Reading { taken: now, value: reports });
         self.index_before_reports = own_index;
+        self.note_failing_disks(now, &self.model_input(now, config));
         self.compare_logs(config);
     }
 

@@ -1,5 +1,5 @@
 //! What survives a restart of the exporter: that this node's disk was full and its dqlite has not been restarted since,
-//! and which stops were approved.
+//! which stops were approved, and the host names of the members.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -28,6 +28,9 @@ pub(super) struct SavedState {
     pub(super) was_full: bool,
     /// When the stop of each member was approved, in milliseconds since boot.
     pub(super) approved: BTreeMap<String, u64>,
+    /// The host names of the other members, by address. They alone outlast a reboot.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) names: BTreeMap<String, String>,
 }
 
 /// The content of the file.
@@ -56,7 +59,11 @@ impl StateStore {
         // careful.
         let boot = bounded::read_text(&root.join(BOOT_ID), BOOT_ID_LIMIT).unwrap_or_default().trim().to_owned();
         let content = file.load_or_default::<Option<Content>>("the datastore")?;
-        let saved = content.filter(|content| content.boot == boot).map(|content| content.kept).unwrap_or_default();
+        let saved = match content {
+            Some(content) if content.boot == boot => content.kept,
+            Some(content) => SavedState { names: content.kept.names, ..SavedState::default() },
+            None => SavedState::default(),
+        };
         Ok((StateStore { file, boot, last_written: Mutex::new(saved.clone()) }, saved))
     }
 
@@ -89,9 +96,10 @@ mod tests {
         let load = || StateStore::load(&folder.path().join("state"), folder.path()).unwrap();
         let (store, saved) = load();
         assert!(!saved.was_full);
-        store.store(SavedState { was_full: true, ..SavedState::default() });
+        let names = BTreeMap::from([("10.0.0.2:19001".to_owned(), "pi-2".to_owned())]);
+        store.store(SavedState { was_full: true, names: names.clone(), ..SavedState::default() });
         assert!(load().1.was_full);
         std::fs::write(&boot, "two\n").unwrap();
-        assert!(!load().1.was_full);
+        assert_eq!(load().1, SavedState { names, ..SavedState::default() });
     }
 }

@@ -10,16 +10,19 @@ use std::sync::Arc;
 use std::{fmt, fs};
 
 use gjallarhorn_service::{Failure, FailureKind, bounded};
-use rustls::client::Resumption;
+use rustls::client::{Resumption, WebPkiServerVerifier};
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::{ClientConfig, RootCertStore};
 
+use super::cluster_secret::ClusterSecret;
 use super::with_hint;
 use crate::parse::certificate::{self, Certificate};
+use verifier::Verifier;
 
 #[cfg(test)]
 mod tests;
+mod verifier;
 
 /// Even an RSA key of 16,384 bits is far smaller.
 const LIMIT_BYTES: usize = 64 * 1024;
@@ -32,6 +35,8 @@ pub struct Identity {
     pub(crate) tls: Arc<ClientConfig>,
     /// The name that a peer's certificate must have.
     pub(crate) server_name: ServerName<'static>,
+    /// What the exporters of the cluster know each other by.
+    pub(crate) secret: Option<Arc<ClusterSecret>>,
     /// What the certificate says about itself.
     pub certificate: Certificate,
 }
@@ -88,9 +93,10 @@ impl IdentityFiles {
         // The cause is left out, because it may repeat a line of the key.
         let key = PrivateKeyDer::from_pem_slice(&pem)
             .map_err(|_| unusable(FailureKind::Malformed, &self.key).because("no private key in PEM form"))?;
-        let tls =
-            client_config(der, key).map_err(|error| unusable(FailureKind::Malformed, &self.key).because(error))?;
-        Ok(Identity { tls: Arc::new(tls), server_name, certificate })
+        let secret = ClusterSecret::derive(key.secret_der()).map(Arc::new);
+        let tls = client_config(der, (certificate.not_before, certificate.not_after), key)
+            .map_err(|error| unusable(FailureKind::Malformed, &self.key).because(error))?;
+        Ok(Identity { tls: Arc::new(tls), server_name, secret, certificate })
     }
 }
 
@@ -101,13 +107,18 @@ fn unusable(kind: FailureKind, path: &Path) -> Failure {
 /// TLS 1.2 or 1.3. The certificate is both the trusted root and the client certificate.
 fn client_config(
     certificate: CertificateDer<'static>,
+    validity: (u64, u64),
     key: PrivateKeyDer<'static>,
 ) -> Result<ClientConfig, rustls::Error> {
     let mut roots = RootCertStore::empty();
     roots.add(certificate.clone())?;
     let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let others = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(&provider)).build();
+    let others = others.map_err(|error| rustls::Error::General(error.to_string()))?;
+    let verifier = Arc::new(Verifier { own: certificate.clone(), validity, others });
     let config = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
-    let mut config = config.with_root_certificates(roots).with_client_auth_cert(vec![certificate], key)?;
+    let mut config =
+        config.dangerous().with_custom_certificate_verifier(verifier).with_client_auth_cert(vec![certificate], key)?;
     config.resumption = Resumption::in_memory_sessions(SESSIONS);
     Ok(config)
 }

@@ -131,6 +131,14 @@ impl Microk8s {
         Ok(names.iter().filter_map(|name| Lock::of_word(name)).collect())
     }
 
+    /// The API servers that a worker uses.
+    ///
+    /// # Errors
+    /// Those of reading the file.
+    pub fn api_servers(&self) -> Result<Vec<String>, Failure> {
+        read(&self.data("args/traefik/provider.yaml"), files::api_servers)
+    }
+
     /// A certificate by its file name: `cluster.crt` is in the data folder, the others are in `certs`.
     ///
     /// # Errors

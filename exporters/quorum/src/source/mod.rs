@@ -5,10 +5,11 @@
 //! - [`raft`]: reads dqlite's data folder on this node.
 //! - [`microk8s`]: MicroK8s' files; [`node_files`] reads all of them, and what the kernel counts for its services.
 //! - [`snapd`]: asks snapd which channel the snap follows.
-//! - [`peer_exporters`]: fetches the reports of the other nodes' exporters.
+//! - [`peer_exporters`]: fetches the reports of the other nodes' exporters; [`cluster_secret`]: how they know each other.
 //!
 //! All of it blocks, so it runs on the threads of background polls.
 
+pub mod cluster_secret;
 pub mod dqlite;
 pub mod identity;
 pub mod microk8s;
@@ -21,8 +22,14 @@ pub mod snapd;
 #[path = "tests/fake_peer.rs"]
 pub(crate) mod fake_peer;
 
+use std::os::unix::fs::MetadataExt as _;
+use std::path::Path;
+
 use gjallarhorn_service::{Failure, FailureKind};
-use nix::unistd::{User, geteuid};
+use nix::unistd::{Group, User, geteuid};
+
+/// The group of the strict snap.
+const STRICT_GROUP: &str = "snap_microk8s";
 
 /// Adds the user and the command that grants access, if the failure is `denied`. Any other failure is returned as it
 /// is.
@@ -35,12 +42,20 @@ pub fn with_hint(failure: Failure) -> Failure {
         return failure;
     }
     let why = failure.source.as_ref().map(|source| format!("{source}; ")).unwrap_or_default();
-    failure.because(format!("{why}{}", hint(user().as_deref())))
+    let strict = Group::from_name(STRICT_GROUP).ok().flatten().map(|group| group.gid.as_raw());
+    let group = group_of(Path::new(&failure.what), strict);
+    failure.because(format!("{why}{}", hint(user().as_deref(), group)))
 }
 
-fn hint(user: Option<&str>) -> String {
+/// The group of MicroK8s: the strict snap has its own. It owns the file, or the nearest folder above it that can be seen.
+fn group_of(path: &Path, strict: Option<u32>) -> &'static str {
+    let owner = path.ancestors().find_map(|path| std::fs::metadata(path).ok()).map(|metadata| metadata.gid());
+    if strict.is_some() && strict == owner { STRICT_GROUP } else { "microk8s" }
+}
+
+fn hint(user: Option<&str>, group: &str) -> String {
     let command = match user {
-        Some(user) => format!("`sudo usermod -aG microk8s {user}` and a restart of the exporter grant it"),
+        Some(user) => format!("`sudo usermod -aG {group} {user}` and a restart of the exporter grant it"),
         // Neither does a container know the names of users.
         None => "`sudo gjallarhorn-exporter setup` grants it, and a container must run as root".to_owned(),
     };
@@ -55,11 +70,18 @@ fn user() -> Option<String> {
 #[cfg(test)]
 mod tests {
     use std::io;
-    use std::path::Path;
 
     use gjallarhorn_service::failure::chain;
 
     use super::*;
+
+    #[test]
+    fn the_group_of_the_strict_snap_is_named_if_it_owns_the_folder() {
+        let folder = tempfile::tempdir().unwrap();
+        let (key, owner) = (folder.path().join("backend/cluster.key"), folder.path().metadata().unwrap().gid());
+        let groups = [Some(owner), Some(owner + 1), None].map(|strict| group_of(&key, strict));
+        assert_eq!(groups, ["snap_microk8s", "microk8s", "microk8s"]);
+    }
 
     #[test]
     fn only_a_denied_failure_names_the_command() {

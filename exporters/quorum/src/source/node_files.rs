@@ -15,24 +15,30 @@ use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 
 use super::microk8s::{self, Aio, ClusterYaml, Microk8s, Snap};
-use crate::labels::{CERTIFICATES, RESOURCES, SERVICES};
-use crate::model::node_names;
+use crate::labels::{RESOURCES, SERVICES};
+use crate::model::{NodeKind, node_names};
 use crate::parse::certificate::Certificate;
 use crate::parse::cgroup;
 use crate::parse::files::{self, Info, Lock};
 
+/// The certificates that are always items of the source.
+const MAIN_CERTIFICATES: [&str; 4] = ["cluster.crt", "server.crt", "ca.crt", "front-proxy-client.crt"];
 /// A host name has at most 64 bytes.
 const HOST_LIMIT: usize = 1024;
 
 /// The content of the files.
 #[derive(Debug)]
 pub(crate) struct NodeFiles {
+    pub(crate) kind: NodeKind,
     /// dqlite's data folder.
     pub(crate) backend: PathBuf,
+    /// `absent` on a node that does not use dqlite, whatever is left in its data folder. So is `cluster_yaml`.
     pub(crate) info: Result<Info, Failure>,
     pub(crate) cluster_yaml: Result<ClusterYaml, Failure>,
     pub(crate) locks: Result<BTreeSet<Lock>, Failure>,
     pub(crate) certificates: Vec<(&'static str, Result<Certificate, Failure>)>,
+    /// On a worker: the addresses of the control plane.
+    pub(crate) api_servers: Vec<String>,
     pub(crate) snap: Result<Snap, Failure>,
     pub(crate) aio: Result<Aio, Failure>,
     /// The services that are running.
@@ -45,14 +51,22 @@ pub(crate) struct NodeFiles {
 impl NodeFiles {
     /// Reads all files. Blocks.
     pub(crate) fn read(microk8s: &Microk8s, root: &Path) -> NodeFiles {
-        let info = microk8s.info();
+        let locks = microk8s.locks();
+        let kind = NodeKind::of(locks.as_ref().ok());
+        let unused = || Failure::new(FailureKind::Absent, "find", "dqlite on this node");
+        let (info, cluster_yaml) = match kind {
+            NodeKind::Dqlite => (microk8s.info(), microk8s.cluster_yaml()),
+            NodeKind::Worker | NodeKind::Etcd => (Err(unused()), Err(unused())),
+        };
         NodeFiles {
+            kind,
+            api_servers: if kind == NodeKind::Worker { microk8s.api_servers().unwrap_or_default() } else { Vec::new() },
             backend: microk8s.backend(),
             address_local: info.as_ref().ok().and_then(|info| is_local(&info.address)),
             info,
-            cluster_yaml: microk8s.cluster_yaml(),
-            locks: microk8s.locks(),
-            certificates: CERTIFICATES.iter().map(|file| (*file, microk8s.certificate(file))).collect(),
+            cluster_yaml,
+            locks,
+            certificates: kind.certificates().map(|file| (file, microk8s.certificate(file))).collect(),
             snap: microk8s.snap(),
             aio: microk8s.aio(),
             services: read_usage(root),
@@ -65,11 +79,17 @@ impl NodeFiles {
     pub(crate) fn outcomes(&self) -> Vec<(&'static str, Option<&Failure>)> {
         let mut outcomes =
             vec![("info.yaml", self.info.as_ref().err()), ("cluster.yaml", self.cluster_yaml.as_ref().err())];
+        outcomes.retain(|_| self.kind == NodeKind::Dqlite);
         let locks = [("var/lock", self.locks.as_ref().err()), ("snap.yaml", self.snap.as_ref().err())];
         let certificates = self.certificates.iter().map(|(file, read)| (*file, read.as_ref().err()));
         let is_absent = |failure: &Failure| failure.kind == FailureKind::Absent;
         let optional = locks.into_iter().chain(certificates);
-        outcomes.extend(optional.filter(|(_, failure)| !failure.is_some_and(is_absent)));
+        // Each item adds twenty series, so the other certificates are items only while they cannot be read.
+        let is_item = |(file, failure): &(&str, Option<&Failure>)| match failure {
+            Some(failure) => !is_absent(failure),
+            None => !file.ends_with(".crt") || MAIN_CERTIFICATES.contains(file),
+        };
+        outcomes.extend(optional.filter(is_item));
         outcomes.extend(self.cgroup_outcomes());
         outcomes
     }
@@ -77,6 +97,7 @@ impl NodeFiles {
     /// The control group files of the services, each with the first failure among them.
     fn cgroup_outcomes(&self) -> Vec<(&'static str, Option<&Failure>)> {
         let services = match &self.services {
+            Ok(services) if services.is_empty() => return Vec::new(),
             Ok(services) => services,
             Err(failure) => return vec![("cpu.stat", Some(failure))],
         };

@@ -1,25 +1,35 @@
 //! The exporters of the other nodes. Each reports what only it can see: its own disk, and which members it can reach.
 //!
 //! A voter with a full disk answers dqlite requests like a healthy one. The exporter on its host sees the disk and
-//! reports it as [`ExporterReport`] under `/v1/quorum`. Reports are fetched only if the configuration says so; without
-//! them some answers are "cannot tell".
+//! reports it as [`ExporterReport`] under `/v1/quorum`. Without the reports some answers are "cannot tell".
 
+mod discovery;
+mod report;
+
+use std::sync::Arc;
 use std::time::Duration;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use gjallarhorn_client::{Client, Error, Method, Request, Settings};
+use gjallarhorn_client::{Client, Error, Method, Request, Response, Settings};
 use gjallarhorn_service::secret::{Secret, environment};
 use gjallarhorn_service::{Failure, FailureKind, bounded};
-use serde::{Deserialize, Serialize};
 use tokio::runtime::{Builder, Runtime};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
+use super::cluster_secret::ClusterSecret;
 use crate::config::Exporters;
+
+pub use discovery::{Discovery, PORTS};
+pub use report::{ApprovedStopReport, DiskReport, ExporterReport, LogSyncReport, PeerReport};
 
 /// The HTTP path of the report.
 pub const PATH: &str = "/v1/quorum";
+/// The HTTP path for requests that are signed with the cluster's secret: for the report, or with `node` for `safe-to-stop`.
+pub const MEMBERS_PATH: &str = "/v1/quorum/members";
+/// The query parameter with which the exporter on a worker names its host.
+pub const WORKER: &str = "worker";
 /// The query parameter that asks for fresh probes of the members before the report.
 pub const FRESH: &str = "anew";
 /// The version of the report's format.
@@ -33,86 +43,15 @@ const BODY_LIMIT: usize = 64 * 1024;
 /// At most this many exporters are asked.
 const MAX_EXPORTERS: usize = 100;
 
-/// What one exporter reports to the others. It has ages instead of times, because clocks differ.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ExporterReport {
-    /// From [`OLDEST_VERSION`] to [`VERSION`].
-    pub version: u32,
-    /// The name of its cluster.
-    pub cluster: String,
-    /// The address of the dqlite member on its host, if known.
-    pub address: Option<String>,
-    /// Its host name.
-    pub host: String,
-    /// The disk of that member, if it can be read.
-    pub disk: Option<DiskReport>,
-    /// The members that it probed.
-    pub peers: Vec<PeerReport>,
-    /// Members whose stop it approved, and that were not seen down since.
-    #[serde(default)]
-    pub approved: Vec<ApprovedStopReport>,
-}
-
-/// An approved stop.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ApprovedStopReport {
-    /// The member's address.
-    pub address: String,
-    /// The time since the approval.
-    pub age_milliseconds: u64,
-}
-
-/// The disk of a dqlite member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DiskReport {
-    /// The time since it was read.
-    pub age_milliseconds: u64,
-    /// Index of the last log entry.
-    pub last_index: u64,
-    /// Segments that are ready to be written.
-    pub open_segments: u64,
-    /// Bytes that dqlite can still write.
-    pub free_bytes: Option<u64>,
-    /// The disk was full once, and dqlite has not been restarted since.
-    #[serde(default)]
-    pub was_full: bool,
-    /// It was read after the request arrived. Only then can its log be compared with one that was read before the
-    /// request.
-    #[serde(default)]
-    pub is_new: bool,
-    /// When its log last ended at the same index as the leader's.
-    #[serde(default, rename = "level")]
-    pub in_sync: Option<LogSyncReport>,
-    /// Its log ended before the leader's in ten comparisons in a row.
-    #[serde(default, rename = "never_level")]
-    pub stays_behind: bool,
-}
-
-/// A comparison in which a log ended at the same index as the leader's.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LogSyncReport {
-    /// The leader's member id.
-    pub leader: u64,
-    /// The time since the comparison.
-    pub age_milliseconds: u64,
-}
-
-/// Whether a member answered this exporter.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PeerReport {
-    /// Its address.
-    pub address: String,
-    /// Whether it answered the last probe.
-    pub up: bool,
-    /// The time since that probe.
-    pub age_milliseconds: u64,
-}
-
 /// Fetches the reports of the other exporters.
 #[derive(Debug)]
 pub struct PeerExporters {
     timeout: Duration,
+    config: Exporters,
+    /// For the exporters that the configuration describes.
     client: Client,
+    /// For the others.
+    discovery: Discovery,
     /// The header `Authorization`.
     authorization: Option<Secret>,
     runtime: Runtime,
@@ -125,7 +64,6 @@ impl PeerExporters {
     /// # Errors
     /// A file of the configuration cannot be read, or the async runtime or the HTTP client cannot be created.
     pub fn new(timeout: Duration, config: &Exporters) -> Result<PeerExporters, Failure> {
-        let refused = || Failure::new(FailureKind::Refused, "start", "the client of other exporters");
         let settings = Settings {
             deadline: 4 * timeout,
             body_limit: BODY_LIMIT,
@@ -135,10 +73,11 @@ impl PeerExporters {
         };
         let credentials = config.credentials_file.as_ref().map(|file| file.read_private(&environment)).transpose()?;
         let basic = |pair: Secret| Secret::new(format!("Basic {}", BASE64_STANDARD.encode(pair.reveal())));
-        let client = Client::new(settings).map_err(|error| refused().because(error))?;
+        let client = Client::new(settings).map_err(|error| start_failed().because(error))?;
         let runtime = Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.map_err(|error| refused().because(error))?;
-        Ok(PeerExporters { timeout, client, authorization: credentials.map(basic), runtime })
+        let runtime = runtime.map_err(|error| start_failed().because(error))?;
+        let (config, discovery) = (config.clone(), Discovery::new(4 * timeout)?);
+        Ok(PeerExporters { timeout, config, client, discovery, authorization: credentials.map(basic), runtime })
     }
 
     /// Runs another future on the client's runtime. Blocks.
@@ -149,55 +88,119 @@ impl PeerExporters {
     /// Fetches the reports of all exporters at these URLs (`http://HOST:PORT`) at the same time, and returns them
     /// sorted by URL. With `fresh` each exporter probes all members and reads its disk before it reports. Blocks for at
     /// most the timeout.
-    pub fn fetch_all(&self, urls: &[String], fresh: bool) -> Vec<(String, Result<ExporterReport, Failure>)> {
-        let timeout = if fresh { 4 * self.timeout } else { self.timeout };
-        let path =
-            if fresh { format!("{PATH}?{FRESH}=1&{ACCEPTS}={VERSION}") } else { format!("{PATH}?{ACCEPTS}={VERSION}") };
-        self.runtime.block_on(async {
-            let requests = urls.iter().take(MAX_EXPORTERS).cloned().map(|url| {
-                let (client, path, user) = (self.client.clone(), path.clone(), self.authorization.clone());
-                async move { (fetch(&client, &url, &path, user, timeout).await, url) }
-            });
-            let mut requests: JoinSet<_> = requests.collect();
-            let mut reports = Vec::new();
-            while let Some(finished) = requests.join_next().await {
-                reports.extend(finished.ok().map(|(report, url)| (url, report)));
-            }
-            reports.sort_by(|(one, _), (other, _)| one.cmp(other));
-            reports
-        })
+    pub fn fetch_all(&self, urls: &[String], fresh: bool) -> Reports {
+        let (query, timeout) = self.request(fresh);
+        self.block_on(fetch_urls(&self.client, urls, self.authorization.as_ref(), &query, timeout))
+    }
+
+    /// The same for the exporters on these hosts, and those that the configuration names.
+    pub fn fetch_everywhere(&mut self, hosts: &[String], secret: Option<Arc<ClusterSecret>>, fresh: bool) -> Reports {
+        let (query, timeout) = self.request(fresh);
+        self.discovery.set_secret(secret);
+        self.ask_everywhere(hosts, &query, timeout)
+    }
+
+    /// Tells them that this host is a worker. Blocks for at most the timeout.
+    pub fn name_worker(&mut self, hosts: &[String], name: &str) {
+        self.discovery.set_secret(None);
+        self.ask_everywhere(hosts, &format!("{ACCEPTS}={VERSION}&{WORKER}={name}"), self.timeout);
+    }
+
+    fn request(&self, fresh: bool) -> (String, Duration) {
+        match fresh {
+            true => (format!("{FRESH}=1&{ACCEPTS}={VERSION}"), 4 * self.timeout),
+            false => (format!("{ACCEPTS}={VERSION}"), self.timeout),
+        }
+    }
+
+    fn ask_everywhere(&mut self, hosts: &[String], query: &str, timeout: Duration) -> Reports {
+        let config = &self.config;
+        let mut ports = match config.port {
+            Some(port) => vec![port],
+            None if config.addresses.is_empty() => PORTS.to_vec(),
+            None => Vec::new(),
+        };
+        let mut urls = config.addresses.clone();
+        if config.has_credentials() {
+            let scheme = if config.ca_file.is_some() { "https" } else { "http" };
+            urls.extend(ports.drain(..).flat_map(|port| hosts.iter().map(move |host| url(scheme, host, port))));
+        }
+        urls.sort();
+        urls.dedup();
+        let described = fetch_urls(&self.client, &urls, self.authorization.as_ref(), query, timeout);
+        let found = self.discovery.fetch_all((hosts, &ports), query, timeout);
+        let (mut reports, found) = self.runtime.block_on(async { tokio::join!(described, found) });
+        reports.extend(found);
+        reports.sort_by(|(one, _), (other, _)| one.cmp(other));
+        reports
     }
 }
 
-async fn fetch(
+/// The URL of each exporter, and its report or why there is none.
+pub type Reports = Vec<(String, Result<ExporterReport, Failure>)>;
+
+async fn fetch_urls(
     client: &Client,
-    url: &str,
-    path: &str,
-    authorization: Option<Secret>,
+    urls: &[String],
+    user: Option<&Secret>,
+    query: &str,
     deadline: Duration,
-) -> Result<ExporterReport, Failure> {
-    let failed = |kind| Failure::new(kind, "ask", format!("the exporter at {url}"));
+) -> Reports {
+    let requests = urls.iter().take(MAX_EXPORTERS).cloned().map(|url| {
+        let (client, path, user) = (client.clone(), format!("{PATH}?{query}"), user.cloned());
+        async move {
+            let response = timeout(deadline, get(&client, &url, &path, user.as_ref().map(Secret::reveal))).await;
+            let response = response.unwrap_or_else(|_| Err(failed(FailureKind::Timeout, &url)));
+            let report = response.and_then(|response| read_report(response.status, &response.body, &url));
+            (url, report)
+        }
+    });
+    let mut requests: JoinSet<_> = requests.collect();
+    let mut reports = Vec::new();
+    while let Some(finished) = requests.join_next().await {
+        reports.extend(finished.ok());
+    }
+    reports.sort_by(|(one, _), (other, _)| one.cmp(other));
+    reports
+}
+
+async fn get(client: &Client, url: &str, path: &str, authorization: Option<&str>) -> Result<Response, Failure> {
     let request = Request::new(Method::GET, &format!("{}{path}", url.trim_end_matches('/')));
-    let request = request.and_then(|request| match &authorization {
-        Some(authorization) => request.header("authorization", authorization.reveal()),
+    let request = request.and_then(|request| match authorization {
+        Some(authorization) => request.header("authorization", authorization),
         None => Ok(request),
     });
-    let request = request.map_err(|error| failed(FailureKind::Malformed).because(error))?;
-    let response = timeout(deadline, client.send(request)).await.map_err(|_| failed(FailureKind::Timeout))?;
-    let response = response.map_err(|error| failed(failure_kind(&error)).because(error))?;
-    match response.status {
+    let request = request.map_err(|error| failed(FailureKind::Malformed, url).because(error))?;
+    client.send(request).await.map_err(|error| failed(failure_kind(&error), url).because(error))
+}
+
+fn read_report(status: u16, body: &[u8], url: &str) -> Result<ExporterReport, Failure> {
+    let failed = |kind| failed(kind, url);
+    match status {
         200 => {}
         401 => return Err(failed(FailureKind::Denied).because("it needs another `credentials-file`")),
         404 => return Err(failed(FailureKind::Absent).because("the role quorum does not run there")),
         status => return Err(failed(FailureKind::Refused).because(format!("status {status}"))),
     }
     let report: ExporterReport =
-        serde_json::from_slice(&response.body).map_err(|error| failed(FailureKind::Malformed).because(error))?;
+        serde_json::from_slice(body).map_err(|error| failed(FailureKind::Malformed).because(error))?;
     if (OLDEST_VERSION..=VERSION).contains(&report.version) {
         Ok(report)
     } else {
         Err(failed(FailureKind::Unsupported))
     }
+}
+
+fn url(scheme: &str, host: &str, port: u16) -> String {
+    if host.contains(':') { format!("{scheme}://[{host}]:{port}") } else { format!("{scheme}://{host}:{port}") }
+}
+
+fn failed(kind: FailureKind, url: &str) -> Failure {
+    Failure::new(kind, "ask", format!("the exporter at {url}"))
+}
+
+fn start_failed() -> Failure {
+    Failure::new(FailureKind::Refused, "start", "the client of other exporters")
 }
 
 fn failure_kind(error: &Error) -> FailureKind {

@@ -9,17 +9,49 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use tempfile::TempDir;
 
-use super::network::address;
+use super::Cluster;
 use super::node::Node;
-use super::{Cluster, layout};
 use crate::chain::Page;
 use crate::place::{program, temporary};
 use crate::port_forward::PortForward;
 use crate::process::{Program, Running};
 use crate::wait::DEFAULT_TIMEOUT;
 
-/// The port of the quorum role.
-const PORT: u16 = 19137;
+/// How an exporter is installed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Installation {
+    /// As the package does it: without a configuration, on port 19134.
+    Package,
+    /// The same with a `web.yaml` as in `docs/tls.md`: a certificate of its own for the host's name, and a user.
+    PackageWithTls,
+    /// As the chart does it: on port 19137, which its configuration names.
+    Chart,
+}
+
+impl Installation {
+    fn port(self) -> u16 {
+        if self == Installation::Chart { 19137 } else { 19134 }
+    }
+
+    fn write(self, folder: &Path, host: &str) -> Result<()> {
+        let config = if self == Installation::Chart { "quorum: {exporters: {port: 19137}}\n" } else { "{}\n" };
+        std::fs::write(folder.join("exporter.yml"), config)?;
+        if self == Installation::PackageWithTls {
+            let options =
+                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem -subj";
+            let openssl = Program::new("openssl", "openssl").args(options.split(' ')).arg(format!("/CN={host}"));
+            openssl.within(folder).run(DEFAULT_TIMEOUT)?;
+            let tls = "tls_server_config: {cert_file: cert.pem, key_file: key.pem}";
+            std::fs::write(folder.join(WEB_CONFIG), format!("{tls}\nbasic_auth_users: {{prometheus: '{HASH}'}}\n"))?;
+        }
+        Ok(())
+    }
+}
+
+/// The file of `--web.config.file`, if there is one.
+const WEB_CONFIG: &str = "web.yaml";
+/// The hash of a password that no test knows.
+const HASH: &str = "$2b$10$IvI0hG4e6OgPDYVPb8nqUuNPoQaCk2RIkVOoW6GY6jmM/7Gm52Tl6";
 
 /// Longer than any timeout of the exporter itself.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
@@ -32,6 +64,7 @@ const START_REQUESTED: &str = "start-requested";
 pub struct HostExporter {
     number: u8,
     host: String,
+    installation: Installation,
     port_forward: PortForward,
     running: Running,
     program: PathBuf,
@@ -39,22 +72,25 @@ pub struct HostExporter {
 }
 
 impl HostExporter {
-    /// Starts an exporter on each host of a cluster. They fetch each other's reports.
+    /// Starts an exporter on each host of a cluster, as the package installs it.
     ///
     /// # Errors
     /// When the exporter cannot be built or does not answer; its log is in the error.
     pub fn all(cluster: &Cluster) -> Result<Vec<Self>> {
-        let config = configuration(cluster.nodes().iter().map(Node::number));
-        cluster.nodes().iter().map(|node| Self::start(node, &config)).collect()
+        cluster.nodes().iter().map(|node| Self::start(node, Installation::Package)).collect()
     }
 
-    fn start(node: &Node, config: &str) -> Result<Self> {
+    /// Starts an exporter on one host.
+    ///
+    /// # Errors
+    /// Those of [`HostExporter::all`].
+    pub fn start(node: &Node, installation: Installation) -> Result<Self> {
         let folder = temporary()?;
-        std::fs::write(folder.path().join("exporter.yml"), config)?;
+        installation.write(folder.path(), &node.name())?;
         let program = program("gjallarhorn-exporter")?;
-        let port_forward = PortForward::start(node.namespaces(), PORT)?;
-        let running = serve(node, &program, folder.path(), &port_forward)?;
-        Ok(Self { number: node.number(), host: node.name(), port_forward, running, program, folder })
+        let port_forward = PortForward::start(node.namespaces(), installation.port())?;
+        let running = serve(node, &program, folder.path(), installation, &port_forward)?;
+        Ok(Self { number: node.number(), host: node.name(), installation, port_forward, running, program, folder })
     }
 
     /// Restarts the exporter. It keeps its state file.
@@ -63,7 +99,8 @@ impl HostExporter {
     /// When it does not stop, or does not answer afterwards; its log is in the error.
     pub fn restart(&mut self, cluster: &Cluster) -> Result<()> {
         self.running.terminate(DEFAULT_TIMEOUT)?;
-        self.running = serve(self.node(cluster)?, &self.program, self.folder.path(), &self.port_forward)?;
+        self.running =
+            serve(self.node(cluster)?, &self.program, self.folder.path(), self.installation, &self.port_forward)?;
         Ok(())
     }
 
@@ -163,10 +200,16 @@ impl HostExporter {
 }
 
 /// Starts the exporter on its host and waits until it is ready.
-fn serve(node: &Node, program: &Path, folder: &Path, port_forward: &PortForward) -> Result<Running> {
-    let address = format!("0.0.0.0:{PORT}");
-    let mut running = exporter(node, program, folder).args(["serve", "--web.listen-address", &address]).start()?;
-    running.wait_for_http(&format!("http://127.0.0.1:{}/-/ready", port_forward.port()), 200, DEFAULT_TIMEOUT)?;
+fn serve(node: &Node, program: &Path, folder: &Path, how: Installation, port_forward: &PortForward) -> Result<Running> {
+    let address = format!("0.0.0.0:{}", how.port());
+    let serve = exporter(node, program, folder).args(["serve", "--web.listen-address", &address]);
+    // A port with TLS answers 400 to plain HTTP.
+    let (serve, status) = match how {
+        Installation::PackageWithTls => (serve.arg("--web.config.file").arg(folder.join(WEB_CONFIG)), 400),
+        Installation::Package | Installation::Chart => (serve, 200),
+    };
+    let mut running = serve.start()?;
+    running.wait_for_http(&format!("http://127.0.0.1:{}/-/ready", port_forward.port()), status, DEFAULT_TIMEOUT)?;
     Ok(running)
 }
 
@@ -205,13 +248,4 @@ fn flags(node: &Node, folder: &Path) -> [OsString; 8] {
     let mut flags = flags.map(OsString::from);
     (flags[3], flags[5], flags[7]) = (node.root().into(), config.into(), folder.into());
     flags
-}
-
-/// The configuration of all exporters: the names of the hosts, and the port of the other exporters.
-fn configuration(numbers: impl Iterator<Item = u8>) -> String {
-    let mut text = format!("quorum:\n  exporters:\n    port: {PORT}\n  nodes:\n");
-    for number in numbers {
-        text.push_str(&format!("    {}: {}\n", address(number), layout::host_name(number)));
-    }
-    text
 }

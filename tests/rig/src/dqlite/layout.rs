@@ -42,14 +42,22 @@ impl KeyPair {
 
     /// Generates a self-signed certificate like `actions/common/utils.sh` of MicroK8s.
     pub(super) fn new() -> Result<Self> {
-        let folder = temporary()?;
-        let (crt, key) = (folder.path().join("crt"), folder.path().join("key"));
-        let extensions = [
+        Self::with_extensions(&[
             "subjectAltName=DNS:pi-1,IP:127.0.0.1",
             "basicConstraints=CA:FALSE",
             "keyUsage=keyEncipherment,dataEncipherment,digitalSignature",
             "extendedKeyUsage=serverAuth,clientAuth",
-        ];
+        ])
+    }
+
+    /// Generates a certificate with only its names given, which openssl marks as an authority.
+    pub(super) fn authority() -> Result<Self> {
+        Self::with_extensions(&["subjectAltName=DNS:pi-1,IP:127.0.0.1"])
+    }
+
+    fn with_extensions(extensions: &[&str]) -> Result<Self> {
+        let folder = temporary()?;
+        let (crt, key) = (folder.path().join("crt"), folder.path().join("key"));
         let options = "req -x509 -newkey rsa:4096 -sha256 -days 3650 -nodes -subj /CN=k8s";
         let program = Program::new("openssl", "openssl").args(options.split(' ')).arg("-keyout").arg(&key);
         let program = program.arg("-out").arg(&crt);
@@ -79,9 +87,13 @@ pub(super) fn create(root: &Path, number: u8) -> Result<()> {
         std::fs::create_dir_all(folder).with_context(|| format!("make {}", folder.display()))?;
     }
     std::fs::create_dir_all(root.join("etc"))?;
+    std::fs::create_dir_all(root.join("proc/sys/kernel"))?;
     symlink(REVISION, data.with_file_name("current"))?;
     symlink(REVISION, snap.with_file_name("current"))?;
-    write(&data, "var/lock/ha-cluster", "")?;
+    for lock in ["ha-cluster", "no-etcd", "no-flanneld", "no-apiserver-proxy"] {
+        write(&data.join("var/lock"), lock, "")?;
+    }
+    write(root, "proc/sys/kernel/hostname", &format!("{name}\n"))?;
     write(&data, "args/ha-conf", "failure-domain=1\n")?;
     write(&data, "args/k8s-dqlite", "--storage-dir=${SNAP_DATA}/var/kubernetes/backend/\n")?;
     write(&snap, "meta/snap.yaml", "name: microk8s\nversion: v1.32.3\n")?;
@@ -100,6 +112,23 @@ pub(super) fn prepare(backend: &Path, number: u8, key_pair: &KeyPair) -> Result<
     write(backend, "init.yaml", &init)?;
     write(backend, "failure-domain", "1\n")?;
     key_pair.write(backend)
+}
+
+/// Makes a node that has not been started a cluster of its own, as the snap installs it.
+pub(super) fn prepare_alone(backend: &Path) -> Result<()> {
+    write(backend, "init.yaml", &format!("Address: 127.0.0.1:{PORT}\n"))
+}
+
+/// Changes the files as `microk8s join --worker` does. The data folder stays.
+pub(super) fn mark_worker(root: &Path) -> Result<()> {
+    let data = root.join("var/snap/microk8s/current");
+    std::fs::create_dir_all(data.join("args/traefik"))?;
+    let servers = format!("{{loadBalancer: {{servers: [{{address: '{}:16443'}}]}}}}", address(1));
+    write(&data, "args/traefik/provider.yaml", &format!("tcp: {{services: {{kube-apiserver: {servers}}}}}\n"))?;
+    std::fs::remove_file(data.join("var/lock/no-apiserver-proxy"))?;
+    ["clustered.lock", "no-k8s-dqlite", "no-cert-reissue"]
+        .iter()
+        .try_for_each(|lock| write(&data.join("var/lock"), lock, ""))
 }
 
 /// The name of a host.

@@ -18,7 +18,7 @@ mod network;
 mod node;
 
 pub use client::{Answer, Member, Role};
-pub use exporter::HostExporter;
+pub use exporter::{HostExporter, Installation};
 pub use node::Node;
 
 use std::time::Duration;
@@ -55,9 +55,20 @@ impl Cluster {
     /// When the node's program cannot be built, namespaces cannot be created (this needs root), or a node is
     /// not ready in time.
     pub fn start(size: u8) -> Result<Self> {
+        Self::start_with(size, KeyPair::of_cluster()?)
+    }
+
+    /// The same with a `cluster.crt` that is marked as an authority.
+    ///
+    /// # Errors
+    /// Those of [`Cluster::start`].
+    pub fn start_with_authority(size: u8) -> Result<Self> {
+        Self::start_with(size, KeyPair::authority()?)
+    }
+
+    fn start_with(size: u8, key_pair: KeyPair) -> Result<Self> {
         let folder = temporary()?;
         let program = client::program()?;
-        let key_pair = KeyPair::of_cluster()?;
         let network = Network::new()?;
         let client = Client::new(&program, &key_pair, folder.path())?;
         let mut cluster = Self { writer: None, nodes: Vec::new(), client, network, key_pair, _folder: folder };
@@ -71,6 +82,21 @@ impl Cluster {
         cluster.client.set_size(size);
         cluster.writer = Some(cluster.client.writer(cluster.network.namespaces())?);
         Ok(cluster)
+    }
+
+    /// Adds a host with a fresh MicroK8s that has not joined: a cluster of its own on 127.0.0.1, with its own certificate.
+    ///
+    /// # Errors
+    /// Those of [`Cluster::start`].
+    pub fn add_alone(&mut self) -> Result<&mut Node> {
+        let number = u8::try_from(self.nodes.len() + 1)?;
+        let mut node = Node::create(number, &client::program()?, self._folder.path(), &KeyPair::new()?)?;
+        layout::prepare_alone(&node.data_folder())?;
+        self.network.add_host(number, node.namespaces())?;
+        node.start()?;
+        node.ready()?;
+        self.nodes.push(node);
+        self.node(number)
     }
 
     /// All nodes, sorted by number.

@@ -90,7 +90,7 @@ impl Node {
     }
 
     /// The path of its data folder outside its namespaces.
-    fn data_folder(&self) -> PathBuf {
+    pub(super) fn data_folder(&self) -> PathBuf {
         self.namespaces.outside_path(&layout::backend(&self.root))
     }
 
@@ -136,6 +136,24 @@ impl Node {
         self.running()?.terminate(STOP_TIMEOUT)?;
         self.running = None;
         Ok(())
+    }
+
+    /// Lets a node of [`super::Cluster::add_alone`] join the first node as a worker: its dqlite is stopped for good.
+    ///
+    /// # Errors
+    /// When it was not running.
+    pub fn join_as_worker(&mut self) -> Result<()> {
+        layout::mark_worker(&self.root)?;
+        self.stop()
+    }
+
+    /// Gives its host the address of host `number` instead of its own.
+    ///
+    /// # Errors
+    /// When `ip` fails.
+    pub fn change_address(&self, number: u8) -> Result<()> {
+        let address = super::network::address(number);
+        self.namespaces.shell(&format!("ip address flush dev eth0 && ip address add {address}/24 dev eth0")).map(drop)
     }
 
     /// Freezes it (SIGSTOP): its port stays open, but it does not answer.

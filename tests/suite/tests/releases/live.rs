@@ -1,6 +1,6 @@
 //! Upgrades from the running programs of each release. These tests also write the recordings that are missing.
 
-use gjallarhorn_rig::dqlite::{Cluster, HostExporter};
+use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Installation};
 use gjallarhorn_suite::quorum::faults;
 
 use super::incident::Incident;
@@ -52,7 +52,9 @@ fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Resu
     for release in RELEASES {
         let cluster = Cluster::start(3)?;
         faults::wait_until_settled(&cluster)?;
-        let mut exporters = HostExporter::all(&cluster)?;
+        // The releases ask each other only with a configuration.
+        let exporters = cluster.nodes().iter().map(|node| HostExporter::start(node, Installation::Chart));
+        let mut exporters = exporters.collect::<Result<Vec<_>>>()?;
         for exporter in &mut exporters {
             exporter.restart_as(built(release)?.join("bin").join(EXPORTER), &cluster)?;
         }

@@ -74,6 +74,7 @@ impl TestCluster {
             approved_stops: BTreeMap::new(),
             names: NodeNames::default(),
             lag_limit: 1024,
+            ..Input::default()
         })
     }
 

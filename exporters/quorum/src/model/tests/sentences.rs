@@ -47,8 +47,8 @@ fn every_reason_has_its_sentence() {
         (
             sentence(&TestCluster::three().without_reports(), 'a'),
             "Cannot tell whether a can be stopped: not enough is known about the remaining voters (cannot see \
-             from here whether b can write; cannot see from here whether c can write); list the other nodes' exporters \
-             under `quorum: exporters:`.",
+             from here whether b can write; cannot see from here whether c can write); check that gjallarhorn-exporter \
+             is running on every node.",
         ),
         (
             sentence(&TestCluster::new(members("abc", "", "e"), 'a').down("abc", Timeout), 'e'),

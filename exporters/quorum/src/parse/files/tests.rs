@@ -73,3 +73,12 @@ proptest! {
         let _ = (info(&text).is_ok(), cluster(&text).is_ok(), snap_version(&text).is_ok());
     }
 }
+
+#[test]
+fn a_worker_knows_the_api_servers() {
+    let text = "tcp:\n  services:\n    kube-apiserver:\n      loadBalancer:\n        servers:\n        - address: 10.0.0.1:16443\n";
+    assert_eq!(api_servers(text).unwrap(), ["10.0.0.1:16443"]);
+    for end in 0..text.len() - 16 {
+        assert_eq!(api_servers(&text[..end]).unwrap_or_default(), [""; 0], "{end}");
+    }
+}

@@ -2,6 +2,7 @@
 //! out.
 
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
@@ -9,12 +10,15 @@ use gjallarhorn_service::Timestamp;
 use super::{MIN_MAX_AGE, Reading, Readings};
 use crate::config::Config;
 use crate::model::node_names::NodeNames;
-use crate::model::{Disk, Input, LocalNode, Peer, PeerAnswer, Reachability};
+use crate::model::{Disk, Input, LocalNode, NodeKind, Peer, PeerAnswer, Reachability};
 use crate::source::dqlite::ProbeResult;
 use crate::source::peer_exporters::{
     ApprovedStopReport, DiskReport, ExporterReport, LogSyncReport, PeerReport, VERSION,
 };
 use crate::source::raft::Store;
+
+/// A voter whose disk was full when it was last seen does not count for this long, unless the disk is seen again.
+const FAILING_REMEMBERED: Duration = Duration::from_secs(300);
 
 impl Readings {
     /// Everything that is known and current at `now`.
@@ -22,10 +26,19 @@ impl Readings {
         let local = self.local_node();
         let probes = self.probes.as_ref().filter(|reading| reading.is_current(now, config.interval.get()));
         let cluster_yaml = self.files.as_ref().and_then(|reading| reading.value.cluster_yaml.as_ref().ok());
+        let disks = self.disks(now, local.address.as_deref(), config);
+        let failing = self.last_seen_failing.iter().filter(|(_, seen)| now.since(**seen) < FAILING_REMEMBERED);
         Input {
+            last_seen_failing: failing
+                .map(|(address, _)| address.clone())
+                .filter(|one| !disks.contains_key(one))
+                .collect(),
+            down_causes: self.down_causes(now, config),
+            workers: self.known_workers(now),
+            objections: Vec::new(),
             peers: probes.into_iter().flat_map(|reading| &reading.value).map(peer).collect(),
             cluster_yaml: cluster_yaml.map(|file| file.members.clone()),
-            disks: self.disks(now, local.address.as_deref(), config),
+            disks,
             reachability: self
                 .current_reports(now, config)
                 .filter_map(|(report, age)| reachability(report, age))
@@ -37,6 +50,15 @@ impl Readings {
         }
     }
 
+    /// This node if it is a worker, else the workers that have named themselves here.
+    fn known_workers(&self, now: Timestamp) -> BTreeMap<String, Option<IpAddr>> {
+        if self.kind() != NodeKind::Worker {
+            return self.workers.current(now).collect();
+        }
+        let host = self.files.as_ref().and_then(|reading| reading.value.host.as_ref().ok());
+        host.map(|host| (host.to_ascii_lowercase(), None)).into_iter().collect()
+    }
+
     fn local_node(&self) -> LocalNode {
         let Some(files) = self.files.as_ref().map(|reading| &reading.value) else { return LocalNode::default() };
         LocalNode {
@@ -46,7 +68,11 @@ impl Readings {
     }
 
     /// The reports of this cluster's exporters that are current, each with its age.
-    fn current_reports(&self, now: Timestamp, config: &Config) -> impl Iterator<Item = (&ExporterReport, Duration)> {
+    pub(super) fn current_reports(
+        &self,
+        now: Timestamp,
+        config: &Config,
+    ) -> impl Iterator<Item = (&ExporterReport, Duration)> {
         let reading = self.reports.as_ref().filter(|reading| reading.is_current(now, config.interval.get()));
         let reports = reading.into_iter().flat_map(move |reading| {
             let age = now.since(reading.taken);
@@ -140,6 +166,8 @@ impl Readings {
             cluster: config.cluster.clone(),
             address: self.own_address(),
             host: host.unwrap_or_default(),
+            names: self.learned_names(),
+            down_cause: self.own_down_cause(now, config).map(|cause| cause.word().to_owned()),
             disk: store.and_then(|reading| self.disk_report(reading, now)),
             approved: self.approved_stops.current(now).map(approved_stop_report).collect(),
             peers: results.filter(is_valid).map(|result| peer_report(result, now)).collect(),

@@ -153,3 +153,20 @@ fn a_failed_exporter_is_reported_and_hides_no_other() {
     let role = TestRole::new(&cluster, &config);
     assert!(role.run(EXPORTERS_POLL, at(0)).is_err(), "no exporter answers");
 }
+
+/// On a busy machine a report may come too late. The voter answers as before, and must not count again because of that.
+#[test]
+fn a_voter_with_a_full_disk_does_not_count_while_its_report_is_missing() {
+    let mut cluster = FakeCluster::three();
+    cluster.exporter(1, |_| ());
+    let full = cluster.report(2, |report| report.disk.as_mut().unwrap().free_bytes = Some(0));
+    let reports = Mutex::new(vec![cluster.report(2, |_| ()), String::new(), String::new(), full]);
+    let mut config = cluster.config();
+    config.exporters.addresses.push(fake_cluster::serve(move |_| lock(&reports).pop().unwrap_or_default()));
+    let role = TestRole::new(&cluster, &config);
+    let ha = [0, 3, 30, 33, 36].map(|second| {
+        role.run_all(at(second));
+        role.value(at(second), "quorum_ha").unwrap()
+    });
+    assert_eq!(ha, ["0", "0", "0", "1", "1"]);
+}

@@ -147,7 +147,7 @@ impl FakeCluster {
         self.exporters.push(serve(move |request| if request.contains("?anew=") { new.clone() } else { old.clone() }));
     }
 
-    fn report(&self, number: usize, change: impl FnOnce(&mut ExporterReport)) -> String {
+    pub(super) fn report(&self, number: usize, change: impl FnOnce(&mut ExporterReport)) -> String {
         let peers =
             self.nodes.iter().map(|node| PeerReport { address: node.host_port(), up: true, age_milliseconds: 900 });
         let mut report = ExporterReport {
@@ -167,6 +167,8 @@ impl FakeCluster {
             }),
             peers: peers.collect(),
             approved: Vec::new(),
+            names: Default::default(),
+            down_cause: None,
         };
         change(&mut report);
         serde_json::to_string(&report).unwrap()
@@ -250,15 +252,21 @@ fn node(certificate: &ClusterCertificate, state: &Arc<Mutex<State>>) -> (FakePee
 
 /// Starts an HTTP server that answers each request with the text that `respond` returns. Returns its URL.
 pub(super) fn serve(respond: impl Fn(&str) -> String + Send + 'static) -> String {
+    serve_bytes(move |request| (200, respond(request).into_bytes()))
+}
+
+/// The same with a status and bytes.
+pub(super) fn serve_bytes(respond: impl Fn(&str) -> (u16, Vec<u8>) + Send + 'static) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
     std::thread::spawn(move || {
         for mut stream in listener.incoming().map_while(Result::ok) {
             let mut request = [0; 4096];
             let length = stream.read(&mut request).unwrap_or(0);
-            let body = respond(&String::from_utf8_lossy(&request[..length]));
-            let head = format!("HTTP/1.1 200 OK\r\nContent-Length: {}\r\nConnection: close\r\n\r\n", body.len());
-            let _ = stream.write_all(format!("{head}{body}").as_bytes());
+            let (status, body) = respond(&String::from_utf8_lossy(&request[..length]));
+            let head =
+                format!("HTTP/1.1 {status} Status\r\nContent-Length: {}\r\nConnection: close\r\n\r\n", body.len());
+            let _ = stream.write_all(&[head.as_bytes(), &body].concat());
         }
     });
     address

@@ -1,9 +1,12 @@
 //! The role with a cluster of fake nodes and real TLS. Tests run the polls themselves instead of threads.
 
+mod discovery;
 mod failures;
 mod fake_cluster;
+mod node_kinds;
 mod pages;
 mod safe_to_stop;
+mod snap;
 mod versions;
 
 use std::time::Duration;

@@ -97,6 +97,9 @@ fn pages_and_explanations_match_their_golden_files() {
 
 /// Families that none of these states can have, each with the reason.
 const NOT_SHOWN: &[&str] = &[
+    // The tests of node kinds have these two.
+    "quorum_member_down_cause",
+    "quorum_worker_info",
     // All fake nodes are in failure domain 1, which means that domains are not configured.
     "quorum_domain_loss_tolerable",
 ];

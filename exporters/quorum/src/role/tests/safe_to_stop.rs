@@ -181,7 +181,7 @@ fn without_other_exporters_no_stop_is_safe() {
     role.run_all(at(0));
     let (status, sentence) = role.safe_to_stop("pi-1", at(0));
     assert_eq!(status, 503, "{sentence}");
-    assert!(sentence.contains("`quorum: exporters:`"), "{sentence}");
+    assert!(sentence.contains("check that gjallarhorn-exporter is running on every node"), "{sentence}");
     assert_eq!(role.value(at(1), "quorum_safe_to_stop{node=\"pi-1\",member=\"1\"}"), None);
     assert_eq!(role.value(at(1), "quorum_ha").as_deref(), Some("1"));
 }
@@ -195,7 +195,7 @@ fn old_probes_and_unknown_names_are_cannot_tell() {
     let (status, sentence) = role.safe_to_stop("pi-1", at(16));
     assert!(status == 503 && sentence.contains("last asked 16 s ago"), "{sentence}");
     let (status, sentence) = role.safe_to_stop("pi-9", at(0));
-    assert!(status == 503 && sentence.contains("there is no member of that name; the members are "), "{sentence}");
+    assert!(status == 503 && sentence.contains("no member is known by that name; the members are "), "{sentence}");
     // All fake nodes have the same host.
     let (status, sentence) = role.safe_to_stop("127.0.0.1", at(0));
     assert!(status == 503 && sentence.contains("the name fits several members: pi-1"), "{sentence}");

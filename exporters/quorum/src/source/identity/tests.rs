@@ -74,3 +74,24 @@ fn debug_output_and_errors_never_contain_the_key() {
     let shown = format!("{shown} {failure:?} {}", gjallarhorn_service::failure::chain(&failure));
     assert!(!shown.contains(line) && !shown.contains(&line[..20]), "{shown}");
 }
+
+/// `openssl req -x509` marks a certificate as an authority unless it is told otherwise.
+#[test]
+fn the_own_certificate_is_accepted_while_it_is_valid_even_as_an_authority() {
+    use rustls::client::danger::ServerCertVerifier as _;
+    let authority =
+        |params: &mut rcgen::CertificateParams| params.is_ca = rcgen::IsCa::Ca(rcgen::BasicConstraints::Unconstrained);
+    let [own, other] =
+        [(); 2].map(|()| ClusterCertificate::with_params(KeyPair::generate().unwrap(), "host1", authority));
+    let mut roots = RootCertStore::empty();
+    roots.add(own.certificate.der().clone()).unwrap();
+    let provider = Arc::new(rustls::crypto::ring::default_provider());
+    let others = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider).build().unwrap();
+    let verifier = Verifier { own: own.certificate.der().clone(), validity: (1_700_000_000, 1_800_000_000), others };
+    let accepts = |pair: &ClusterCertificate, second| {
+        let now = rustls::pki_types::UnixTime::since_unix_epoch(std::time::Duration::from_secs(second));
+        verifier.verify_server_cert(pair.certificate.der(), &[], &"host1".try_into().unwrap(), &[], now).is_ok()
+    };
+    assert_eq!([1_699_999_999, 1_750_000_000, 1_800_000_001].map(|second| accepts(&own, second)), [false, true, false]);
+    assert!(!accepts(&other, 1_750_000_000));
+}
