@@ -1,10 +1,11 @@
-//! Files that backup jobs leave: the record of a run, a canary, and names with a date in them.
+//! Files that backup jobs leave: the record of a run, a canary, and names with their dates and patterns.
 
 #![no_main]
 
 use gjallarhorn_role_backup::model::schedule::time_zone;
 use gjallarhorn_role_backup::parse::dated_name::DatedName;
-use gjallarhorn_role_backup::parse::{canary, run::Run, zfs_mounts};
+use gjallarhorn_role_backup::parse::series_name::{SeriesName, dated_folder};
+use gjallarhorn_role_backup::parse::{canary, file_name, run::Run, zfs_mounts};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = canary::time(bytes);
@@ -16,6 +17,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         assert_eq!(again.map(|run| run.event), Some(run.event), "what was read is written so that it reads the same");
     }
     let (format, name) = text.split_once('\n').unwrap_or(("%Y-%m-%d", text));
+    let _ = (SeriesName::of(name), dated_folder(name), file_name::is_no_backup(name));
     if let (Ok(format), Ok(zone)) = (DatedName::new(format), time_zone("UTC"))
         && let Some(Some(period)) = format.read(name, &zone)
     {

@@ -123,7 +123,7 @@ impl Source for Objects {
                 break;
             }
         }
-        let about = "No object is a backup with this `prefix`, `name`, `suffix` and `min-size`. The bucket has";
+        let about = "No object is a backup with this `prefix`, `name`, `suffix` and `min-size`. The bucket has:";
         let nothing = note(about, others.iter().map(String::as_str)).filter(|_| dumps.is_empty());
         // There may be older backups. An empty reading would report them as deleted.
         if dumps.is_empty() && periods.len() > 1 {

@@ -14,7 +14,7 @@ use jiff::Timestamp;
 use super::Paths;
 use crate::history;
 use crate::model::{Backup, Item, Outcome, Reading};
-use crate::parse::file_name::{holds_nothing, is_incremental, signed};
+use crate::parse::file_name::{holds_nothing, is_dump, is_incremental, signed};
 use crate::parse::series_name::SeriesName;
 
 mod rounds;
@@ -23,7 +23,7 @@ mod series;
 mod tests;
 mod writing;
 
-use series::Memory;
+use series::{Memory, ONE_RUN, Regular};
 use writing::Writing;
 
 /// Layout of the state file.
@@ -32,6 +32,7 @@ const VERSION: u32 = 1;
 const FAST_CLOCK: i64 = 600;
 /// So many names are shown in a note.
 const NAMED: usize = 3;
+const NOTHING_IN: &str = "there is nothing in";
 
 /// A file or a folder that may be a backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,9 +113,10 @@ impl Dumps {
             if item.sizes_vary {
                 compare_with_nothing(&mut item.backups);
             }
+            add_never_filled(item, &dumps, &regular);
             item.backups.extend(ahead.iter().map(Dump::backup));
         }
-        reading.notes.extend(note("Still being written", unfinished.iter().map(String::as_str)));
+        reading.notes.extend(note("Still being written:", unfinished.iter().map(String::as_str)));
         reading
     }
 
@@ -167,6 +169,23 @@ fn each(dumps: &[Dump]) -> Item {
     Item { backups: dumps.iter().map(backup).collect(), sizes_vary, ..Item::default() }
 }
 
+/// A single empty dump that was never seen with data cannot be missed as a part. It counts as the newest backup instead, so that the
+/// dump after it does not hide it.
+fn add_never_filled(item: &mut Item, dumps: &[Dump], regular: &BTreeMap<String, Regular>) {
+    let Some(newest) = item.backups.last().filter(|newest| !newest.is_empty()) else { return };
+    let newest = newest.finished.as_second();
+    let is_expected = |dump: &Dump| match regular.get(&dump.of.series) {
+        Some(series) => series.size.is_none(),
+        None => regular.is_empty() && is_dump(&dump.name) && newest - dump.time <= ONE_RUN,
+    };
+    let is_single = |dump: &&Dump| dumps.iter().filter(|other| other.of.series == dump.of.series).count() == 1;
+    if let Some(dump) = dumps.iter().rev().filter(|dump| dump.is_empty() && is_expected(dump)).take(50).find(is_single)
+    {
+        item.backups.push(Dump { time: newest + 1, ..dump.clone() }.backup());
+        item.problem = note(NOTHING_IN, [dump.name.as_str()].into_iter());
+    }
+}
+
 /// Leaves only the size of the newest backup with data, and that some are empty.
 fn compare_with_nothing(backups: &mut [Backup]) {
     for backup in backups.iter_mut().rev().filter(|backup| !backup.is_empty()).skip(1) {
@@ -178,5 +197,5 @@ fn compare_with_nothing(backups: &mut [Backup]) {
 pub(super) fn note<'n>(about: &str, mut names: impl Iterator<Item = &'n str>) -> Option<String> {
     let first: Vec<&str> = names.by_ref().take(NAMED).collect();
     let more = if names.next().is_some() { " and more" } else { "" };
-    (!first.is_empty()).then(|| format!("{about}: {}{more}", text::listed(first.into_iter())))
+    (!first.is_empty()).then(|| format!("{about} {}{more}", text::listed(first.into_iter())))
 }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::series::{DAY, HOUR, ONE_RUN, Regular, limit};
-use super::{Dump, note};
+use super::{Dump, NOTHING_IN, note};
 use crate::model::{Item, Part, Parts, Reading};
 use crate::parse::file_name::is_incremental;
 
@@ -53,10 +53,10 @@ pub(super) fn reading(dumps: &[Dump], regular: &BTreeMap<String, Regular>, now: 
         item.backups.push(backup);
     }
     let empty = runs.last().into_iter().flat_map(|run| run.iter()).filter(|dump| dump.is_empty());
-    item.problem = note("empty", empty.map(|dump| dump.name.as_str()));
+    item.problem = note(NOTHING_IN, empty.map(|dump| dump.name.as_str()));
     let others = others.iter().rev().map(|dump| dump.name.as_str());
     Reading {
-        notes: note("Left out, because no job writes it regularly", others).into_iter().collect(),
+        notes: note("Left out, because no job writes it regularly:", others).into_iter().collect(),
         ..Reading::of_one(item)
     }
 }
@@ -132,7 +132,7 @@ impl<'d> Rounds<'d> {
             }
             let size = match latest.dump {
                 // The model takes a part that never had data for one that needs none.
-                Some(dump) if dump.is_empty() => (latest.size.is_some() || !self.is_telling(dump)).then_some(0),
+                Some(dump) if dump.is_empty() => (dump.time == last || !self.is_telling(dump)).then_some(0),
                 _ => latest.size.filter(|_| !sizes_vary),
             };
             parts.insert((*name).to_owned(), Part { size, is_listed: false });

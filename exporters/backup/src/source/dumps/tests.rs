@@ -121,6 +121,16 @@ fn what_was_broken_before_the_first_reading_is_named() {
 }
 
 #[test]
+fn a_dump_that_is_overwritten_and_never_had_data_is_not_hidden_by_the_next() {
+    let mut folder = Folder::new(1000);
+    for night in 0..4 {
+        folder.write("wiki.sql.gz", START + night * DAY, 20);
+        folder.write("shop.sql.gz", START + night * DAY + 60, LARGE);
+        assert_eq!(folder.faults(START + night * DAY + HOUR), ["empty"], "{night}");
+    }
+}
+
+#[test]
 fn ordinary_folders_raise_no_alarm() {
     type Files = fn(i64) -> Vec<(&'static str, u64)>;
     fn changed(night: i64) -> u64 {
