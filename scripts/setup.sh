@@ -5,7 +5,7 @@
 #   root    nothing is installed: ends with 77 unless this is root
 #   conda   nothing is installed: names micromamba if it is missing
 #   build   compile and link: a C compiler (SQLite and ring are C inside)
-#   peers   Prometheus, Alertmanager, postfix: unpacked into the cache, never installed; rsync, for the tests of backups
+#   peers   Prometheus, Alertmanager, postfix: unpacked into the cache, never installed; rsync and borg, for the tests of backups
 #   guest   a virtual machine with a real OpenZFS in it
 #   pi      an emulated Raspberry Pi, and what builds programs for it
 #   restic  the restic of two Debian releases: unpacked into the cache, never installed
@@ -26,7 +26,7 @@ needs() {
     build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' '/usr/share/zoneinfo/UTC tzdata' ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \
-        'rsync rsync'
+        'rsync rsync' 'borg borgbackup'
       ;;
     guest)
       printf '%s\n' 'mmdebstrap mmdebstrap' '/usr/share/keyrings/debian-archive-keyring.gpg debian-archive-keyring' \

@@ -3,6 +3,7 @@
 #![no_main]
 
 use gjallarhorn_role_backup::parse::backup_program::{find, recorded_as, repository};
+use gjallarhorn_role_backup::parse::exit_code::Origin;
 use gjallarhorn_role_backup::parse::shell::{Variables, commands};
 use gjallarhorn_role_backup::parse::{calendar, crontab};
 
@@ -12,7 +13,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
         let arguments = find(words).map_or(words, |(_, arguments)| arguments);
         let address = repository(arguments, variables).map(|repository| repository.address);
         assert!(address.is_none_or(|address| !address.contains('@')), "a user or a password is left");
-        let _ = recorded_as(words);
+        let _ = (recorded_as(words), Origin::of(words));
     });
     for has_user in [false, true] {
         crontab::lines(text, has_user).for_each(drop);

@@ -1,12 +1,13 @@
 //! Jobs that make backups: timers of systemd, and lines and scripts of cron.
 
 use gjallarhorn_host::ini::Ini;
-use gjallarhorn_host::root::{Root, absent_is};
+use gjallarhorn_host::root::{Entry, Root, absent_is};
 use gjallarhorn_host::systemd::{self, Systemd};
 use gjallarhorn_service::{Failure, FailureKind, lock};
 use jiff::tz::TimeZone;
 
-use super::script::{Scripts, Work};
+use super::cron_line::CronLine;
+use super::script::{Scripts, Work, text_of};
 use super::{Shared, unread};
 use crate::model::Schedule;
 use crate::model::schedule::time_zone;
@@ -25,6 +26,9 @@ const PERIODIC: [(&str, &str); 4] =
 /// Where the crontabs of users are: in Debian, and in other distributions.
 const OF_USERS: [&str; 2] = ["var/spool/cron/crontabs", "var/spool/cron"];
 
+/// Where this program is if no package has installed it.
+const BY_HAND: &str = "/usr/local/bin/gjallarhorn-exporter";
+
 /// A job that makes backups.
 pub(crate) struct Job {
     /// The file that starts it.
@@ -33,6 +37,8 @@ pub(crate) struct Job {
     pub(crate) name: String,
     pub(crate) times: Times,
     pub(crate) work: Work,
+    /// How to change it so that its runs are recorded, a line each. `{name}` stands for its target.
+    pub(crate) advice: Vec<String>,
 }
 
 /// When a job runs.
@@ -60,7 +66,11 @@ impl Times {
 /// Looks through all timers and crontabs.
 pub(super) fn search(paths: &Paths, findings: &Shared) {
     let root = Root::new(&paths.root);
-    let mut search = Search { root: &root, scripts: Scripts::new(&root, MOST_FILES), findings };
+    // The `PATH` of cron has only /usr/bin and /bin.
+    let has = |path: &str| root.entry(path).is_ok_and(|entry| entry != Entry::Absent);
+    let is_local = has(&BY_HAND[1..]) && !has("usr/bin/gjallarhorn-exporter");
+    let exporter = if is_local { BY_HAND } else { "gjallarhorn-exporter" };
+    let mut search = Search { root: &root, exporter, scripts: Scripts::new(&root, MOST_FILES), findings };
     search.timers();
     search.crontabs();
     search.periodic();
@@ -69,6 +79,8 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
 
 struct Search<'r> {
     root: &'r Root,
+    /// The command that starts this program.
+    exporter: &'static str,
     scripts: Scripts<'r>,
     findings: &'r Shared,
 }
@@ -97,7 +109,7 @@ impl Search<'_> {
         };
         let instance = service.split_once('@').map_or("", |(_, rest)| rest.trim_end_matches(".service"));
         let work = self.service(&unit, instance);
-        self.add(name, short, times.unwrap_or(Times::Unknown), work);
+        self.add(name, short, times.unwrap_or(Times::Unknown), work, self.before("the command in `ExecStart=`"));
         Ok(())
     }
 
@@ -108,6 +120,8 @@ impl Search<'_> {
             let values = unit.all("Service", key).into_iter();
             values.map(|value| value.replace("%i", instance).replace("%I", instance)).collect::<Vec<_>>()
         };
+        variables.set("HOME", &home(unit.get("Service", "User").unwrap_or("root")));
+        variables.set("PWD", unit.get("Service", "WorkingDirectory").unwrap_or("/"));
         for line in values("Environment") {
             self.scripts.run(&format!("export {line}"), &mut variables, &mut work);
         }
@@ -136,30 +150,39 @@ impl Search<'_> {
 
     /// Reads a crontab: that of a user, or one of the system.
     fn crontab(&mut self, path: &str, user: Option<&str>) {
-        let text = absent_is(String::new(), self.root.text_of_file(path, CRONTAB_LIMIT));
-        let text = self.or_unread(text);
+        let text = self.or_unread(absent_is(String::new(), text_of(self.root, path, CRONTAB_LIMIT)));
         let mut variables = Variables::default();
-        let home = user.filter(|user| *user != "root").map(|user| ["/home", user].join("/"));
-        variables.set("HOME", home.as_deref().unwrap_or("/root"));
-        for line in crontab::lines(&text, user.is_none()) {
+        let lines = text.lines().filter_map(|text| Some((text, crontab::lines(text, user.is_none()).next()?)));
+        for (text, line) in lines {
             match line {
                 Line::Variable(name, value) => variables.set(name, value),
                 Line::Command { schedule, command } => {
-                    let mut work = Work::default();
-                    self.scripts.run(command, &mut variables.clone(), &mut work);
+                    let (is_of_system, user) = (user.is_none(), user.or_else(|| crontab::user(text)).unwrap_or("root"));
+                    let (mut own, mut work) = (variables.clone(), Work::default());
+                    own.set("HOME", variables.get("HOME").unwrap_or(&home(user)));
+                    self.scripts.run(command, &mut own, &mut work);
+                    let advice = CronLine { schedule: &schedule, user, is_of_system, command }.advice(self.exporter);
                     let name = path.strip_prefix("etc/cron.d/").unwrap_or_default();
-                    self.add(&format!("/{path}"), name, Times::cron(&schedule, variables.get("CRON_TZ")), work);
+                    self.add(&format!("/{path}"), name, Times::cron(&schedule, variables.get("CRON_TZ")), work, advice);
                 }
             }
         }
+    }
+
+    /// The advice for a job that is no line of cron.
+    fn before(&self, what: &str) -> Vec<String> {
+        let first = format!("So that the exporter sees how it ends, write before {what}:");
+        vec![first, format!("  {} run --target {{name}} --", self.exporter)]
     }
 
     fn periodic(&mut self) {
         for (folder, every) in PERIODIC {
             for name in self.list(folder).iter().filter(|name| is_run(name)) {
                 let (file, mut work) = (format!("/{folder}/{name}"), Work::default());
-                self.scripts.run(&file, &mut Variables::default(), &mut work);
-                self.add(&file, name, Times::Every(every), work);
+                self.scripts.run(&format!("HOME=/root PWD=/ {file}"), &mut Variables::default(), &mut work);
+                // The command in the script is recorded, not the script.
+                work.is_in_script = false;
+                self.add(&file, name, Times::Every(every), work, self.before("the command"));
             }
         }
     }
@@ -177,13 +200,18 @@ impl Search<'_> {
     }
 
     /// Adds a job if it makes backups.
-    fn add(&self, file: &str, name: &str, times: Times, work: Work) {
+    fn add(&self, file: &str, name: &str, times: Times, work: Work, advice: Vec<String>) {
         if !work.programs.is_empty() || !work.repositories.is_empty() || !work.recorded_as.is_empty() {
             let program = work.programs.first().copied().unwrap_or("backup");
             let name = if name.is_empty() { program } else { name }.to_owned();
-            lock(self.findings).jobs.push(Job { file: file.to_owned(), name, times, work });
+            lock(self.findings).jobs.push(Job { file: file.to_owned(), name, times, work, advice });
         }
     }
+}
+
+/// The usual home folder of a user.
+fn home(user: &str) -> String {
+    if user == "root" { "/root".to_owned() } else { ["/home", user].join("/") }
 }
 
 /// Whether cron runs a file with this name: run-parts(8).

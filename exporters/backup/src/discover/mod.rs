@@ -2,10 +2,10 @@
 //!
 //! - [`jobs`]: timers of systemd and lines of cron that make backups. [`script`]: what their commands do.
 //! - [`folders`]: restic repositories. [`zfs`]: datasets of ZFS with snapshots. [`cluster`]: backups of Kubernetes.
-//! - [`section`]: the text.
+//! - [`proposals`]: the targets for jobs and repositories. [`section`]: the text.
 //!
 //! Of a command only the name of its program is printed, the address of its repository without the user, and the names of files: the rest
-//! may contain passwords.
+//! may contain passwords. [`cron_line`] shows a line of cron as far as it cannot.
 
 use std::path::Path;
 use std::sync::mpsc::{RecvTimeoutError, channel};
@@ -20,8 +20,10 @@ use crate::config::Config;
 use crate::source::Paths;
 
 mod cluster;
+mod cron_line;
 mod folders;
 mod jobs;
+mod proposals;
 mod script;
 mod section;
 #[cfg(test)]

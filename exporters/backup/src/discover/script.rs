@@ -1,34 +1,60 @@
 //! What the commands of a job do, and the scripts that they start.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use gjallarhorn_host::root::Root;
 use gjallarhorn_service::{Failure, FailureKind};
 
-use crate::parse::backup_program::{self, Repository, name};
+use crate::parse::backup_program::{self, Repository, option};
 use crate::parse::shell::{self, Variables};
+use crate::parse::wrapper::{Command, wrapped};
 use crate::source::store::Address;
 
 /// Larger files are programs.
 const SCRIPT_LIMIT: usize = 256 * 1024;
-/// So many scripts may start each other.
-const DEEPEST: usize = 4;
-/// Programs that run a script.
-const SHELLS: &[&str] = &["ash", "bash", "dash", "ksh", "sh", "zsh"];
+/// So many scripts may start each other, and so many may one command of a job start in all.
+const DEEPEST: usize = 6;
+const MOST_STARTED: usize = 100;
 /// Variables that only a file with credentials has.
 const CREDENTIALS: [&str; 2] = ["AWS_SECRET_ACCESS_KEY", "RESTIC_REST_PASSWORD"];
+/// Where programs are looked for, after the folders of `PATH`.
+const PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+/// Where the distribution has its scripts.
+const OF_SYSTEM: [&str; 5] = ["/bin/", "/lib/", "/sbin/", "/snap/", "/usr/"];
+/// The backends of restic that the exporter cannot read.
+pub(super) const UNREADABLE: [&str; 6] = ["azure:", "b2:", "gs:", "rclone:", "sftp:", "swift:"];
 
 /// What a job does for backups.
 #[derive(Default)]
 pub(crate) struct Work {
-    /// The programs that it runs, other than restic with a repository that is known.
+    /// The programs that it runs, other than restic with a repository that shows when it ran.
     pub(crate) programs: BTreeSet<&'static str>,
     /// The repositories of restic that it writes to.
     pub(crate) repositories: Vec<Repository>,
+    /// Those that get no snapshot when nothing has changed.
+    pub(crate) quiet: Vec<String>,
+    /// Why restic is among the programs.
+    pub(crate) reasons: BTreeSet<String>,
+    /// The `--group-by` of restic.
+    pub(crate) group_by: Option<String>,
     /// The targets as which `gjallarhorn-exporter run` records it.
     pub(crate) recorded_as: BTreeSet<String>,
     /// The file with the credentials for a server, if it has read one.
     pub(crate) credentials_file: Option<String>,
+    /// Whether a program is one of several commands in a script, which may end well when the program does not.
+    pub(crate) is_in_script: bool,
+}
+
+/// Where a command stands.
+#[derive(Clone, Copy, Default)]
+struct Place {
+    depth: usize,
+    is_in_script: bool,
+    /// In a script of the distribution, which uses tar and the like for its own purposes.
+    is_of_system: bool,
+    /// In a container or on another host.
+    is_elsewhere: bool,
 }
 
 /// The repository with its address as the configuration shows it. `None` if the exporter cannot read such a repository.
@@ -37,96 +63,162 @@ fn readable(repository: Repository) -> Option<Repository> {
     Some(Repository { address: address.to_string(), ..repository })
 }
 
+/// The text of a file, also with a comment in another encoding.
+pub(super) fn text_of(root: &Root, path: &str, limit: usize) -> Result<String, Failure> {
+    match root.text_of_file(path, limit) {
+        Err(failure) if failure.kind == FailureKind::Malformed => {
+            let bytes = root.read(path, limit)?;
+            if bytes.contains(&0) { Err(failure) } else { Ok(String::from_utf8_lossy(&bytes).into_owned()) }
+        }
+        text => text,
+    }
+}
+
 /// Reads scripts.
 pub(super) struct Scripts<'r> {
     root: &'r Root,
     /// So many more files may be read.
     files: usize,
+    /// So many more scripts may the current command start.
+    starts: usize,
+    /// By path; `None` for a program, a folder and what does not exist.
+    texts: BTreeMap<String, Option<Rc<str>>>,
     /// Files that could not be read.
     pub(super) unread: Vec<Failure>,
 }
 
 impl<'r> Scripts<'r> {
     pub(super) fn new(root: &'r Root, files: usize) -> Scripts<'r> {
-        Scripts { root, files, unread: Vec::new() }
+        Scripts { root, files, starts: 0, texts: BTreeMap::new(), unread: Vec::new() }
     }
 
     /// Adds to `work` what the commands of `text` do.
     pub(super) fn run(&mut self, text: &str, variables: &mut Variables, work: &mut Work) {
-        self.run_below(text, variables, work, DEEPEST);
-    }
-
-    fn run_below(&mut self, text: &str, variables: &mut Variables, work: &mut Work, depth: usize) {
-        shell::commands(text, variables, |words, variables| {
-            work.recorded_as.extend(backup_program::recorded_as(words).map(str::to_owned));
-            match backup_program::find(words) {
-                Some((program @ ("restic" | "rustic"), arguments)) => {
-                    match backup_program::repository(arguments, variables).and_then(readable) {
-                        Some(repository) => work.repositories.push(repository),
-                        None => _ = work.programs.insert(program),
-                    }
-                }
-                Some((program, _)) => _ = work.programs.insert(program),
-                None if depth > 0 => self.follow(words, variables, work, depth - 1),
-                None => {}
-            }
-        });
-    }
-
-    /// Reads the script that a command starts.
-    fn follow(&mut self, words: &[String], variables: &mut Variables, work: &mut Work, depth: usize) {
-        let [first, rest @ ..] = words else { return };
-        if [".", "source"].contains(&first.as_str()) {
-            rest.iter().take(1).for_each(|file| self.settings(file, variables, work));
-            return;
-        }
-        let is_launched = backup_program::is_launcher(first);
-        let is_shell = |word: &String| SHELLS.contains(&name(word));
-        let scripts = match words.iter().position(is_shell).filter(|place| *place == 0 || is_launched) {
-            Some(place) => {
-                let arguments = &words[place + 1..];
-                // `-c`, also as `-ec` and `-lc`.
-                let is_text = |word: &String| word.starts_with('-') && !word.starts_with("--") && word.ends_with('c');
-                if let Some(option) = arguments.iter().position(is_text) {
-                    arguments
-                        .iter()
-                        .skip(option + 1)
-                        .take(1)
-                        .for_each(|text| self.run_below(text, variables, work, depth));
-                    return;
-                }
-                arguments
-            }
-            None if is_launched => words,
-            None => &words[..1],
-        };
-        // A file without `#!` is run by the shell too.
-        let is_script =
-            |text: &String| text.lines().next().is_some_and(|line| !line.starts_with("#!") || line.contains("sh"));
-        if let Some(text) = scripts.iter().find_map(|word| self.read(word).filter(is_script)) {
-            self.run_below(&text, variables, work, depth);
-        }
+        self.starts = MOST_STARTED;
+        self.text(text, variables, work, Place::default());
     }
 
     /// Takes over the variables of a file.
     pub(super) fn settings(&mut self, file: &str, variables: &mut Variables, work: &mut Work) {
-        let Some(text) = self.read(file) else { return };
-        if CREDENTIALS.iter().any(|name| text.contains(name)) {
-            work.credentials_file = Some(file.to_owned());
+        self.starts = MOST_STARTED;
+        self.source(file, variables, work, Place::default());
+    }
+
+    fn text(&mut self, text: &str, variables: &mut Variables, work: &mut Work, place: Place) {
+        if place.depth <= DEEPEST && self.starts > 0 {
+            self.starts -= 1;
+            let place = Place { depth: place.depth + 1, ..place };
+            shell::commands(text, variables, |words, variables| self.command(words, variables, work, place));
         }
-        shell::commands(&text, variables, |_, _| {});
+    }
+
+    fn command(&mut self, mut words: &[String], variables: &mut Variables, work: &mut Work, mut place: Place) {
+        while let Some(inner) = wrapped(words) {
+            work.recorded_as.extend(backup_program::recorded_as(words).map(str::to_owned));
+            inner.arguments.iter().for_each(|word| _ = variables.assign(word));
+            place.is_elsewhere |= inner.is_elsewhere;
+            match inner.command {
+                Command::Text(text) => {
+                    place.is_in_script |= shell::outline(&text).commands.len() > 1;
+                    return self.text(&text, variables, work, place);
+                }
+                Command::Words(_) if inner.image.is_some() && backup_program::find(words).is_some() => break,
+                Command::Words(next) => words = next,
+            }
+        }
+        let words_of: Vec<&str> = words.iter().map(String::as_str).collect();
+        match (backup_program::find(words), &words_of[..]) {
+            (Some((program, _)), _) if place.is_of_system && backup_program::is_general(program) => {}
+            (Some((program, arguments)), _) => {
+                if !["restic", "rustic"].contains(&program) || !self.restic(arguments, variables, work, place) {
+                    work.programs.insert(program);
+                    work.is_in_script |= place.is_in_script;
+                }
+            }
+            _ if place.is_elsewhere => {}
+            (None, [".", file, ..] | ["source", file, ..]) => self.source(file, variables, work, place),
+            // `export $(cat FILE)`.
+            (None, ["cat" | "grep", .., file]) if file.ends_with("env") => self.source(file, variables, work, place),
+            (None, ["cd", folder]) => variables.set("PWD", &absolute(folder, variables)),
+            (None, [program, ..]) if !backup_program::is_known(program) => self.script(words, variables, work, place),
+            (None, _) => {}
+        }
+    }
+
+    /// Notes the repository of a backup with restic. Returns whether that shows when the job ran.
+    fn restic(&mut self, arguments: &[String], variables: &Variables, work: &mut Work, place: Place) -> bool {
+        let mut variables = variables.clone();
+        let file = option(arguments, &["--repository-file"]).or_else(|| variables.get("RESTIC_REPOSITORY_FILE"));
+        if let Some(address) = file.and_then(|file| self.read(file)) {
+            variables.set("RESTIC_REPOSITORY", address.trim());
+        }
+        let address = backup_program::address(arguments, &variables).unwrap_or_default();
+        let backend = UNREADABLE.iter().find(|backend| address.starts_with(*backend));
+        work.reasons.extend(backend.map(|backend| format!("The exporter cannot read a repository at `{backend}`.")));
+        let repository = backup_program::repository(arguments, &variables).and_then(readable);
+        let Some(repository) = repository.filter(|_| !place.is_elsewhere) else { return false };
+        if arguments.iter().any(|word| word == "--skip-if-unchanged") {
+            work.reasons.insert("With `--skip-if-unchanged` the repository does not show that the job ran.".to_owned());
+            work.quiet.push(repository.address);
+            return false;
+        }
+        let group_by = option(arguments, &["-g", "--group-by"]).filter(|by| !by.contains('$') && *by != "host,paths");
+        work.group_by = group_by.map(str::to_owned).or(work.group_by.take());
+        work.repositories.push(repository);
+        true
+    }
+
+    /// Reads the script that a command starts.
+    fn script(&mut self, words: &[String], variables: &Variables, work: &mut Work, place: Place) {
+        // A file without `#!` is run by the shell too.
+        let is_script =
+            |text: &str| text.lines().next().is_some_and(|line| !line.starts_with("#!") || line.contains("sh"));
+        let Some((path, text)) = self.find(&words[0], variables).filter(|(_, text)| is_script(text)) else { return };
+        let is_of_system = !path.starts_with("/usr/local/") && OF_SYSTEM.iter().any(|folder| path.starts_with(folder));
+        let mut variables = variables.clone();
+        variables.set_arguments(&[&[path], &words[1..]].concat());
+        self.text(&text, &mut variables, work, Place { is_of_system, is_in_script: true, ..place });
+    }
+
+    /// Reads a file whose variables stay.
+    fn source(&mut self, file: &str, variables: &mut Variables, work: &mut Work, place: Place) {
+        let Some((path, text)) = self.find(file, variables) else { return };
+        let is_of_system = place.is_of_system || (path.contains("/lib/") && !path.starts_with("/usr/local/"));
+        if CREDENTIALS.iter().any(|name| text.contains(&format!("{name}="))) {
+            work.credentials_file = Some(path);
+        }
+        self.text(&text, variables, work, Place { is_of_system, is_in_script: true, ..place });
+    }
+
+    /// The path and the text of a file that a command names.
+    fn find(&mut self, name: &str, variables: &Variables) -> Option<(String, Rc<str>)> {
+        let folders = variables.get("PATH").unwrap_or_default().split(':').chain(PATH.split(':'));
+        let in_path = folders.filter(|_| !name.contains('/')).map(|folder| format!("{folder}/{name}"));
+        in_path.chain([absolute(name, variables)]).find_map(|path| self.read(&path).map(|text| (path, text)))
     }
 
     /// The text of a file; `None` for a program, a folder and what does not exist.
-    fn read(&mut self, path: &str) -> Option<String> {
-        let path = path.strip_prefix('/').filter(|_| self.files > 0)?;
-        self.files -= 1;
-        match self.root.text_of_file(path, SCRIPT_LIMIT) {
-            Ok(text) => Some(text),
+    fn read(&mut self, path: &str) -> Option<Rc<str>> {
+        if let Some(known) = self.texts.get(path) {
+            return known.clone();
+        }
+        let below = path.strip_prefix('/').filter(|path| self.files > 0 && !path.contains('$'))?;
+        let text = match text_of(self.root, below, SCRIPT_LIMIT) {
+            Ok(text) => Some(Rc::from(text)),
+            Err(failure) if failure.kind == FailureKind::Absent => return None,
             Err(failure) => {
                 self.unread.extend(Some(failure).filter(|failure| failure.kind == FailureKind::Denied));
                 None
             }
-        }
+        };
+        self.files -= 1;
+        self.texts.insert(path.to_owned(), text.clone());
+        text
     }
+}
+
+/// A path as seen from the folder in which the job works.
+fn absolute(path: &str, variables: &Variables) -> String {
+    let folder = variables.get("PWD").or_else(|| variables.get("HOME")).unwrap_or_default().trim_end_matches('/');
+    if path.starts_with('/') { path.to_owned() } else { format!("{folder}/{}", path.trim_start_matches("./")) }
 }

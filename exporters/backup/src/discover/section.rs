@@ -1,21 +1,18 @@
 //! Pure: from what was found to the section of the configuration that watches it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use gjallarhorn_service::config::{ConfigError, parse};
 
-use super::Findings;
-use super::jobs::{Job, Times};
+use super::jobs::Times;
+use super::{Findings, proposals};
 use crate::config::{Config, Target};
 
 /// So many messages about what could not be read are shown.
 const MOST_MESSAGES: usize = 10;
 /// Longer names do not fit on a phone.
 const LONGEST_NAME: usize = 40;
-
-/// Names of folders that do not say what is backed up.
-const UNTELLING: &[&str] = &["backup", "backups", "repo", "restic"];
 
 const FOUND: &str = "\
 # Backups that were found on this machine and are not watched yet. Put them into the configuration file,
@@ -69,9 +66,7 @@ pub(super) struct Comparison {
 
 /// Compares what was found with the targets in `config`.
 pub(super) fn compare(findings: Findings, config: &Config) -> Comparison {
-    let mut proposals: Vec<Proposal> = findings.jobs.iter().flat_map(recorded).collect();
-    proposals.extend(repositories(&findings));
-    proposals.extend(findings.jobs.iter().filter_map(unrecorded));
+    let mut proposals = proposals::of_jobs(&findings);
     proposals.extend(findings.others);
     let mut names: BTreeSet<String> = config.targets.keys().cloned().collect();
     let mut comparison = Comparison { unread: findings.unread, ..Comparison::default() };
@@ -115,88 +110,6 @@ fn comment(text: &str, indent: &str, out: &mut String) {
     let (before, text) = text.strip_prefix('\n').map_or(("", text), |text| ("\n", text));
     let is_break = |letter: char| letter.is_control() || ['\u{2028}', '\u{2029}'].contains(&letter);
     let _ = writeln!(out, "{before}{indent}# {}", text.replace(is_break, "?"));
-}
-
-/// The jobs that `gjallarhorn-exporter run` records already.
-fn recorded(job: &Job) -> impl Iterator<Item = Proposal> {
-    job.work.recorded_as.iter().map(|target| Proposal {
-        name: target.clone(),
-        about: vec![format!("Recorded by `gjallarhorn-exporter run`, started by {}.", job.file)],
-        kind: "runs",
-        keys: Vec::new(),
-        times: Some(job.times.clone()),
-    })
-}
-
-/// A job that leaves no trace that could be read.
-fn unrecorded(job: &Job) -> Option<Proposal> {
-    let programs = Vec::from_iter(job.work.programs.iter().copied());
-    (!programs.is_empty() && job.work.recorded_as.is_empty()).then(|| Proposal {
-        name: clean(&job.name),
-        about: vec![
-            format!(
-                "{}, started by {}. So that the exporter sees how it ends, write before the command:",
-                programs.join(" and "),
-                job.file
-            ),
-            "  gjallarhorn-exporter run --target {name} --".to_owned(),
-        ],
-        kind: "runs",
-        keys: Vec::new(),
-        times: Some(job.times.clone()),
-    })
-}
-
-/// The restic repositories that jobs write to, and those that were found in folders.
-fn repositories(findings: &Findings) -> Vec<Proposal> {
-    let mut jobs: BTreeMap<&str, Vec<&Job>> =
-        findings.repositories.iter().map(|path| (path.as_str(), Vec::new())).collect();
-    for job in &findings.jobs {
-        for repository in &job.work.repositories {
-            jobs.entry(&repository.address).or_default().push(job);
-        }
-    }
-    jobs.into_iter().map(|(address, jobs)| repository(address, &jobs)).collect()
-}
-
-fn repository(address: &str, jobs: &[&Job]) -> Proposal {
-    let files = BTreeSet::from_iter(jobs.iter().map(|job| job.file.as_str()));
-    let mut about = vec![match files.len() {
-        0 => "A restic repository. No job was found on this machine that writes to it.".to_owned(),
-        _ => format!("restic, started by {}.", Vec::from_iter(files).join(" and ")),
-    }];
-    let password_file = jobs
-        .iter()
-        .flat_map(|job| &job.work.repositories)
-        .find_map(|repository| repository.password_file.as_ref().filter(|_| repository.address == address));
-    let credentials_file =
-        jobs.iter().find_map(|job| job.work.credentials_file.as_ref()).filter(|_| !address.starts_with('/'));
-    if password_file.is_none() && address.starts_with("rest:") {
-        about.push(
-            "Add `password-file: FILE` below `repository`: without the password this server says nothing.".to_owned(),
-        );
-    } else if password_file.is_none() {
-        about.push(
-            "Add `password-file: FILE` below `repository`: without the password nobody sees that a backup is empty."
-                .to_owned(),
-        );
-    }
-    if credentials_file.is_none() && !address.starts_with('/') {
-        about.push("If its server wants credentials, add `credentials-file: FILE` too.".to_owned());
-    }
-    let mut keys = vec![("repository", scalar(address))];
-    keys.extend(password_file.map(|file| ("password-file", scalar(file))));
-    keys.extend(credentials_file.map(|file| ("credentials-file", scalar(file))));
-    let times = match jobs {
-        [first, others @ ..] if others.iter().all(|job| job.times == first.times) => first.times.clone(),
-        _ => Times::Unknown,
-    };
-    let folder = address.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-    let name = match jobs {
-        [job, ..] if UNTELLING.contains(&folder) => clean(&job.name),
-        _ => clean(folder),
-    };
-    Proposal { name, about, kind: "restic", keys, times: Some(times) }
 }
 
 /// A name of letters, digits, `-`, `_` and `.`.

@@ -11,6 +11,8 @@ use super::cluster::{Access, of_cluster};
 use super::*;
 use crate::source::kubernetes::testing::ApiServer;
 
+mod lines;
+
 const SECRET: &str = "hunter2";
 
 /// The configuration file, as far as the role reads it.

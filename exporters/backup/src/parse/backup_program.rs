@@ -2,59 +2,60 @@
 
 use std::path::Path;
 
-use super::exit_code::LAUNCHERS;
 use super::shell::Variables;
+use super::wrapper::{Command, is_wrapper, wrapped};
 
-/// Programs that make backups. One of the words must be among their arguments, if there are any.
-const PROGRAMS: &[(&str, &[&str])] = &[
-    ("autorestic", &["backup", "cron"]),
-    ("borg", &["create"]),
-    ("borgmatic", &[]),
-    ("duplicity", &[]),
-    ("kopia", &["create"]),
-    ("mariadb-dump", &[]),
-    ("mongodump", &[]),
-    ("mysqldump", &[]),
-    ("pg_basebackup", &[]),
-    ("pg_dump", &[]),
-    ("pg_dumpall", &[]),
-    ("proxmox-backup-client", &["backup"]),
-    ("rclone", &["copy", "sync"]),
-    ("rdiff-backup", &[]),
-    ("restic", &["backup"]),
-    ("resticprofile", &["backup", "run-schedule"]),
-    ("rsnapshot", &[]),
-    ("rsync", &[]),
-    ("rustic", &["backup"]),
-    ("vzdump", &[]),
-];
-/// Other programs that only start another one.
-const OTHER_LAUNCHERS: &[&str] = &["chronic", "env", "flock", "gjallarhorn-exporter", "setpriv", "systemd-inhibit"];
+mod programs;
+
+use programs::{PROGRAMS, Program};
+
+fn known(word: &str) -> Option<&'static Program> {
+    let name = match name(word) {
+        "borg1" | "borg2" | "borgbackup" => "borg",
+        "7za" | "7zz" => "7z",
+        name => name,
+    };
+    PROGRAMS.iter().find(|program| program.name == name)
+}
 
 /// The program of a command that makes a backup, and its arguments. It may be started by another one, such as `nice`.
 #[must_use]
-pub fn find(words: &[String]) -> Option<(&'static str, &[String])> {
-    let reach = if is_launcher(words.first()?) { words.len() } else { 1 };
-    let (place, (program, needed)) = words[..reach].iter().enumerate().find_map(|(place, word)| {
-        let known = PROGRAMS.iter().find(|(program, _)| *program == name(word))?;
-        Some((place, known))
-    })?;
-    let arguments = &words[place + 1..];
-    let is_backup = needed.is_empty() || arguments.iter().any(|word| needed.contains(&word.as_str()));
-    is_backup.then_some((program, arguments))
+pub fn find(mut words: &[String]) -> Option<(&'static str, &[String])> {
+    while let Some(inner) = wrapped(words) {
+        let Command::Words(next) = inner.command else { return None };
+        if let Some(program) = inner.image.and_then(known).filter(|program| program.makes_backup(next)) {
+            return Some((program.name, next));
+        }
+        words = next;
+    }
+    let (first, arguments) = words.split_first()?;
+    known(first).filter(|program| program.makes_backup(arguments)).map(|program| (program.name, arguments))
+}
+
+/// Whether a program is one of those that can make backups.
+#[must_use]
+pub fn is_known(word: &str) -> bool {
+    known(word).is_some()
+}
+
+/// Whether a program that can make backups is mostly used for other things, as tar is.
+#[must_use]
+pub fn is_general(word: &str) -> bool {
+    known(word).is_some_and(|program| program.is_general)
 }
 
 /// Whether a program only starts another one.
 #[must_use]
 pub fn is_launcher(word: &str) -> bool {
-    LAUNCHERS.contains(&name(word)) || OTHER_LAUNCHERS.contains(&name(word))
+    is_wrapper(word)
 }
 
 /// Whether a text, such as the command of a container, names one of the programs.
 #[must_use]
 pub fn is_named_in(text: &str) -> bool {
     let is_of_name = |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
-    text.split(|letter| !is_of_name(letter)).any(|word| PROGRAMS.iter().any(|(program, _)| *program == word))
+    let words: Vec<&str> = text.split(|letter| !is_of_name(letter)).collect();
+    PROGRAMS.iter().any(|program| words.contains(&program.name) && (!program.is_general || program.has_verb(&words)))
 }
 
 /// The file name of a program.
@@ -63,10 +64,11 @@ pub fn name(word: &str) -> &str {
     Path::new(word).file_name().and_then(|name| name.to_str()).unwrap_or(word)
 }
 
-/// The target under which `gjallarhorn-exporter run` records a command.
+/// The target under which `gjallarhorn-exporter run` records a backup.
 #[must_use]
 pub fn recorded_as(words: &[String]) -> Option<&str> {
-    (name(words.first()?) == "gjallarhorn-exporter").then(|| option(words, &["--target"]))?
+    let own = wrapped(words).filter(|_| name(&words[0]) == "gjallarhorn-exporter")?.arguments;
+    option(own, &["--target"]).filter(|_| option(own, &["--event"]) != Some("verify"))
 }
 
 /// The value of the first of these options that is there, as `--name value` or `--name=value`.
@@ -91,12 +93,18 @@ pub struct Repository {
 /// The repository of a command of restic with these arguments and variables. `None` if its address is not known.
 #[must_use]
 pub fn repository(arguments: &[String], variables: &Variables) -> Option<Repository> {
-    let either = |options: &[&str], variable| option(arguments, options).or_else(|| variables.get(variable));
-    let is_path = |path: &&str| path.starts_with('/') && !path.contains('$');
-    Some(Repository {
-        address: without_user(either(&["-r", "--repo"], "RESTIC_REPOSITORY")?)?,
-        password_file: either(&["-p", "--password-file"], "RESTIC_PASSWORD_FILE").filter(is_path).map(str::to_owned),
-    })
+    let password_file = match arguments.iter().any(|word| word == "--insecure-no-password") {
+        true => Some("/dev/null"),
+        false => option(arguments, &["-p", "--password-file"]).or_else(|| variables.get("RESTIC_PASSWORD_FILE")),
+    };
+    let password_file = password_file.filter(|path| path.starts_with('/') && !path.contains('$')).map(str::to_owned);
+    Some(Repository { address: without_user(address(arguments, variables)?)?, password_file })
+}
+
+/// The address of the repository as the command has it, perhaps with a password.
+#[must_use]
+pub fn address<'a>(arguments: &'a [String], variables: &'a Variables) -> Option<&'a str> {
+    option(arguments, &["-r", "--repo"]).or_else(|| variables.get("RESTIC_REPOSITORY"))
 }
 
 /// `rest:http://user:password@host/` without the user and the password. `None` if a part of them may be left, or if only the
@@ -138,6 +146,7 @@ mod tests {
             assert_eq!(find(&words(line)).map(|(program, _)| program), expected, "{line}");
         }
         assert!(is_named_in("/bin/sh -c 'pg_dump shop|gzip'") && !is_named_in("my-restic restic2"));
+        assert!(is_named_in(r#"["etcdctl","snapshot","save"]"#) && !is_named_in("etcdctl defrag; tar x; zfs list"));
     }
 
     #[test]

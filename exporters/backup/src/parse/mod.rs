@@ -17,4 +17,5 @@ pub mod s3;
 pub mod series_name;
 pub mod shell;
 pub mod snapshot_name;
+pub mod wrapper;
 pub mod zfs_mounts;

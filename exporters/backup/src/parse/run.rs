@@ -7,6 +7,7 @@ use std::time::Duration;
 use gjallarhorn_metrics::label_values;
 use jiff::Timestamp;
 
+use super::exit_code;
 use crate::model::Outcome;
 
 label_values! {
@@ -63,15 +64,16 @@ impl Run {
         let complete = text.rfind('\n').map_or("", |end| &text[..end]);
         let pairs = complete.lines().filter_map(|line| line.split_once(": "));
         let value = |wanted: &str| pairs.clone().find(|(key, _)| *key == wanted).map(|(_, value)| value);
+        let (event, program) = (Event::of_word(value("event")?)?, value("program").unwrap_or_default());
         Some(Run {
-            event: Event::of_word(value("event")?)?,
+            event,
             started: value("started").and_then(time),
-            program: value("program").unwrap_or_default().to_owned(),
+            program: program.to_owned(),
             reporter: match value("reported-by")?.split_once(' ') {
                 None => Reporter::Wrapper,
                 Some((_, id)) => Reporter::Pings(id.to_owned()),
             },
-            end: End::parse(value),
+            end: End::parse(value).map(|end| end.judged(event, program)),
         })
     }
 
@@ -103,7 +105,17 @@ impl Run {
         let program = if self.program.is_empty() { "the job" } else { &self.program };
         match end.exit_code {
             _ if end.outcome == Outcome::Ok => None,
-            Some(code) => Some(format!("{program} ended with exit code {code}")),
+            Some(1) if program == "tar" && end.outcome == Outcome::Failed => Some(match self.event {
+                Event::Backup => {
+                    "exit code 1 came from tar, or from a program in front of it that could not start it".to_owned()
+                }
+                Event::Verify => "tar ended with exit code 1: some files differ".to_owned(),
+            }),
+            Some(code) => {
+                let meaning = exit_code::meaning(program, code).filter(|_| self.event == Event::Backup);
+                let meaning = meaning.map(|meaning| format!(": {meaning}")).unwrap_or_default();
+                Some(format!("{program} ended with exit code {code}{meaning}"))
+            }
             None => Some("the job reported a failure".to_owned()),
         }
     }
@@ -114,6 +126,16 @@ impl End {
     #[must_use]
     pub fn is_good(&self) -> bool {
         matches!(self.outcome, Outcome::Ok | Outcome::Warning)
+    }
+
+    /// A warning is checked again: earlier releases stored all those of borg as such, and `tar --compare` has 1 for files that differ.
+    fn judged(self, event: Event, program: &str) -> End {
+        let outcome = match (self.outcome, self.exit_code, program) {
+            (Outcome::Warning, _, "tar") if event == Event::Verify => Outcome::Failed,
+            (Outcome::Warning, Some(code), "borg") => exit_code::outcome(program, code),
+            (outcome, ..) => outcome,
+        };
+        End { outcome, ..self }
     }
 
     fn parse<'a>(value: impl Fn(&str) -> Option<&'a str>) -> Option<End> {
@@ -183,6 +205,24 @@ mod tests {
         assert_eq!(Run::parse(&pinged.first_lines()), Some(pinged));
     }
 
+    #[test]
+    fn a_stored_warning_that_means_missing_data_is_not_good() {
+        for (program, event, code, expected) in [
+            ("borg", "backup", 1, Outcome::Partial),
+            ("borg", "backup", 107, Outcome::Partial),
+            ("borg", "backup", 100, Outcome::Warning),
+            ("borg", "verify", 1, Outcome::Partial),
+            ("tar", "backup", 1, Outcome::Warning),
+            ("tar", "verify", 1, Outcome::Failed),
+        ] {
+            let text = format!(
+                "started: 2026-12-18T02:30:00Z\nprogram: {program}\nevent: {event}\nreported-by: run\n\
+                 ended: 2026-12-18T02:31:00Z\nseconds: 60\nexit-code: {code}\nresult: warning\n"
+            );
+            assert_eq!(Run::parse(&text).unwrap().end.unwrap().outcome, expected, "{text}");
+        }
+    }
+
     /// As a power cut leaves it.
     #[test]
     fn an_end_that_is_not_whole_is_none() {
@@ -197,7 +237,7 @@ mod tests {
     #[test]
     fn a_problem_names_the_program_and_its_exit_code() {
         let ended = |end: End| Run { end: Some(end), ..run() }.problem();
-        assert_eq!(ended(END).as_deref(), Some("rsync ended with exit code 24"));
+        assert_eq!(ended(END).as_deref(), Some("rsync ended with exit code 24: files vanished while they were read"));
         assert_eq!(
             ended(End { exit_code: None, outcome: Outcome::Failed, ..END }).as_deref(),
             Some("the job reported a failure")

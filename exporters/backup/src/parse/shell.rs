@@ -1,14 +1,14 @@
 //! The commands of a shell script, as far as they can be read without running it. POSIX, "Shell Command Language": 2.2 Quoting,
-//! 2.3 Token Recognition, 2.6.2 Parameter Expansion.
+//! 2.3 Token Recognition, 2.6 Word Expansions, 2.7 Redirection.
 //!
 //! Every command counts, also those of a branch that is never taken. What only the running shell knows stays in the word as `$`.
 
 use std::collections::BTreeMap;
-use std::iter::Peekable;
-use std::str::Chars;
 
-/// Longer words are cut, so that variables that contain each other do not fill the memory.
-const LONGEST_WORD: usize = 4096;
+mod reader;
+
+use reader::Reader;
+
 /// What may stand in front of a command.
 const KEYWORDS: &[&str] = &["!", "do", "elif", "else", "exec", "if", "then", "time", "until", "while", "{"];
 /// Commands whose arguments are assignments.
@@ -30,6 +30,14 @@ impl Variables {
         self.0.insert(name.to_owned(), value.to_owned());
     }
 
+    /// Sets `$0`, `$1` and so on, and `$@`, for a script that is started with these words.
+    pub fn set_arguments(&mut self, words: &[String]) {
+        for place in 0..10 {
+            self.set(&place.to_string(), words.get(place).map_or("", String::as_str));
+        }
+        self.set("@", &words.get(1..).unwrap_or_default().join(" "));
+    }
+
     /// Sets a variable if `word` is `NAME=value`. Returns whether it is.
     pub fn assign(&mut self, word: &str) -> bool {
         let Some((name, value)) = word.split_once('=').filter(|(name, _)| is_name(name)) else { return false };
@@ -38,23 +46,52 @@ impl Variables {
     }
 }
 
-/// Calls `each` with the words of every command, and with the variables that are set by then. Assignments are no commands.
+/// Calls `each` with the words of every command, and with the variables that are set by then. Assignments are no commands, and
+/// redirections no words.
 pub fn commands(text: &str, variables: &mut Variables, mut each: impl FnMut(&[String], &mut Variables)) {
-    let mut letters = text.chars().peekable();
-    while let Some(words) = command(&mut letters, variables) {
-        let mut words = &words[..];
-        while let Some((first, rest)) = words.split_first() {
-            if DECLARATIONS.contains(&first.as_str()) {
-                rest.iter().for_each(|word| _ = variables.assign(word));
-                words = &[];
-            } else if KEYWORDS.contains(&first.as_str()) || variables.assign(first) {
-                words = rest;
-            } else {
-                each(words, variables);
-                words = &[];
-            }
+    Reader::new(text, variables, &mut |words, variables, _| each(words, variables)).all();
+}
+
+/// How a text for the shell is built.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Outline {
+    /// Its commands, without those in `$(…)`.
+    pub commands: Vec<Vec<String>>,
+    /// Whether it has a `<` or a `>`.
+    pub has_redirection: bool,
+    /// Whether it has more than words and redirections: assignments, keywords, or several commands.
+    pub is_compound: bool,
+}
+
+/// The outline of a text.
+#[must_use]
+pub fn outline(text: &str) -> Outline {
+    let mut commands = Vec::new();
+    let mut each = |words: &[String], _: &mut Variables, is_nested: bool| {
+        commands.extend((!is_nested).then(|| words.to_vec()));
+    };
+    let outline = Reader::new(text, &mut Variables::default(), &mut each).all();
+    Outline { is_compound: outline.is_compound || commands.len() > 1, commands, ..outline }
+}
+
+/// The words of a command without the keywords and assignments in front of it, which are carried out.
+fn without_assignments<'w>(mut words: &'w [String], variables: &mut Variables) -> &'w [String] {
+    while let Some((first, rest)) = words.split_first() {
+        if DECLARATIONS.contains(&first.as_str()) {
+            rest.iter().for_each(|word| _ = variables.assign(word));
+            return &[];
+        } else if !KEYWORDS.contains(&first.as_str()) && !variables.assign(first) {
+            break;
         }
+        words = rest;
     }
+    words
+}
+
+/// Whether a word is `NAME=value`.
+#[must_use]
+pub fn is_assignment(word: &str) -> bool {
+    word.split_once('=').is_some_and(|(name, _)| is_name(name))
 }
 
 fn is_name(text: &str) -> bool {
@@ -65,76 +102,11 @@ fn is_of_name(letter: char) -> bool {
     letter.is_ascii_alphanumeric() || letter == '_'
 }
 
-/// The words of the next command; `None` at the end of the text. What is behind `<` or `>` is taken for a command of its own.
-fn command(letters: &mut Peekable<Chars<'_>>, variables: &Variables) -> Option<Vec<String>> {
-    letters.peek()?;
-    let mut words = Vec::new();
-    let mut word: Option<String> = None;
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' | '`' => break,
-            '#' if word.is_none() => while letters.next_if(|letter| *letter != '\n').is_some() {},
-            letter if letter.is_whitespace() => words.extend(word.take()),
-            '\\' => match letters.next() {
-                Some('\n') | None => {}
-                Some(letter) => push(word.get_or_insert_default(), letter),
-            },
-            '\'' => {
-                let word = word.get_or_insert_default();
-                letters.by_ref().take_while(|letter| *letter != '\'').for_each(|letter| push(word, letter));
-            }
-            '"' => quoted(letters, variables, word.get_or_insert_default()),
-            '$' => parameter(letters, variables, word.get_or_insert_default()),
-            letter => push(word.get_or_insert_default(), letter),
-        }
-    }
-    words.extend(word);
-    Some(words)
-}
-
-fn push(word: &mut String, letter: char) {
-    if word.len() < LONGEST_WORD {
-        word.push(letter);
-    }
-}
-
-/// The rest of a text in double quotes.
-fn quoted(letters: &mut Peekable<Chars<'_>>, variables: &Variables, word: &mut String) {
-    while let Some(letter) = letters.next() {
-        match letter {
-            '"' => return,
-            '$' => parameter(letters, variables, word),
-            '\\' => match letters.next_if(|letter| ['$', '`', '"', '\\', '\n'].contains(letter)) {
-                Some('\n') => {}
-                escaped => push(word, escaped.unwrap_or('\\')),
-            },
-            letter => push(word, letter),
-        }
-    }
-}
-
-/// Replaces `$NAME` and `${NAME}` if the value is known. Anything else stays as it is.
-fn parameter(letters: &mut Peekable<Chars<'_>>, variables: &Variables, word: &mut String) {
-    let in_braces = letters.next_if_eq(&'{').is_some();
-    let mut name = String::new();
-    while let Some(letter) = letters.next_if(|letter| is_of_name(*letter)) {
-        push(&mut name, letter);
-    }
-    match variables.get(&name) {
-        Some(value) if !in_braces || letters.next_if_eq(&'}').is_some() => {
-            value.chars().for_each(|letter| push(word, letter));
-        }
-        _ => {
-            push(word, '$');
-            name.chars().for_each(|letter| push(word, letter));
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
 
+    use super::reader::LONGEST_WORD;
     use super::*;
 
     fn read(text: &str) -> Vec<String> {
@@ -150,7 +122,14 @@ mod tests {
             ("cd /srv && restic backup . || exit 1", &["cd|/srv", "restic|backup|.", "exit|1"]),
             ("if ! restic backup /srv; then\n  logger failed; fi", &["restic|backup|/srv", "logger|failed", "fi"]),
             ("restic backup \\\n  --tag 'a b' \"c \\\"d\\\"\" e\\ f", &["restic|backup|--tag|a b|c \"d\"|e f"]),
-            ("pg_dump shop | gzip > /srv/shop.gz", &["pg_dump|shop", "gzip", "/srv/shop.gz"]),
+            ("pg_dump shop | gzip > /srv/shop.gz", &["pg_dump|shop", "gzip"]),
+            ("rsync >>/log 2>&1 -a </dev/null /srv &>/log", &["rsync|-a|/srv"]),
+            ("tar czf /b/$(date +%F).tgz `pwd` \"$((1 + 1))\"", &["date|+%F", "pwd", "1|+|1", "tar|czf|/b/$.tgz|$|$"]),
+            (
+                "rsync() { :; }; case $1 in\nborg) true;; esac; NEEDS=(rsync\n tar)",
+                &[":", "}", "case|$1|in", "true", "esac"],
+            ),
+            ("cat <<-END >x\nrsync isn't run\n\tEND\nborg", &["cat", "borg"]),
             ("exec rsync -a ''", &["rsync|-a|"]),
             ("echo 'open", &["echo|open"]),
             ("", &[]),
@@ -162,8 +141,11 @@ mod tests {
     #[test]
     fn variables_are_replaced_if_they_are_known() {
         let text = "export REPO=/srv/restic TAG=\"x\"\nBASE=/mnt; OWN=$BASE/a\n\
-                    LEVEL=1 run $REPO ${REPO}/b \"$OWN\" '$OWN' $UNKNOWN ${REPO:-x} $(date) $1";
-        assert_eq!(read(text)[0], "run|/srv/restic|/srv/restic/b|/mnt/a|$OWN|$UNKNOWN|$REPO:-x}|$");
+                    LEVEL=1 run $REPO ${REPO}/b \"$OWN\" '$OWN' $UNKNOWN ${REPO:-x} ${NONE:-/y} ${NONE%x} $1";
+        assert_eq!(read(text)[0], "run|/srv/restic|/srv/restic/b|/mnt/a|$OWN|$UNKNOWN|/srv/restic|/y|$NONE|$1");
+        let text =
+            "HOME=/root; R='restic -q'; B=$R; A=(-r \"/a\"); $B \"${A[@]}\" \"$R\" ~/x $(dirname /opt/a) $(which tar)";
+        assert_eq!(read(text).last().unwrap(), "restic|-q|-r|/a|restic -q|/root/x|/opt|tar");
     }
 
     #[test]
@@ -172,10 +154,16 @@ mod tests {
         assert!((LONGEST_WORD - 10..LONGEST_WORD + 10).contains(&read(&text)[0].len()));
     }
 
+    #[test]
+    fn substitutions_may_be_nested_without_end() {
+        assert_eq!(read(&("$(\"${A:-".repeat(50_000) + "a")).len(), read(&"$(\"${A:-".repeat(40_000)).len());
+    }
+
     proptest! {
         #[test]
-        fn any_text_is_read_without_a_panic(text in "(\\PC|[\n$\"'\\\\{}`;|=#]){0,200}") {
+        fn any_text_is_read_without_a_panic(text in "(\\PC|[\n$\"'\\\\{}`;|=#()<>~]){0,200}") {
             read(&text);
+            let _ = outline(&text);
         }
     }
 }

@@ -8,7 +8,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use gjallarhorn_role_backup::history::{History, OpenRun};
-use gjallarhorn_role_backup::parse::exit_code;
+use gjallarhorn_role_backup::parse::exit_code::Origin;
 use gjallarhorn_role_backup::parse::run::Event;
 use gjallarhorn_role_backup::source::SourceConfig;
 use gjallarhorn_service::{Timestamp, text};
@@ -46,11 +46,11 @@ fn start_record(options: &Options, job: &Job) -> Option<OpenRun> {
     // Not systemd's `STATE_DIRECTORY`: that of a job is not the exporter's.
     let state = Paths::new(&options.root, options.state_dir.as_deref(), None).state;
     let history = History::new(&state, &job.target);
-    let words: Vec<_> = job.command.iter().map(|word| word.to_string_lossy()).collect();
-    let words: Vec<&str> = words.iter().map(AsRef::as_ref).collect();
-    let program = job.exit_code_of.as_deref().unwrap_or_else(|| exit_code::program(&words));
+    let words: Vec<String> = job.command.iter().map(|word| word.to_string_lossy().into_owned()).collect();
+    let origin = Origin::of(&words);
+    let origin = Origin { program: job.exit_code_of.clone().unwrap_or(origin.program), ..origin };
     let event = Event::of_word(&job.event).unwrap_or(Event::Backup);
-    match history.start(event, program, Timestamp::now()) {
+    match history.start_with(event, origin, Timestamp::now()) {
         Ok(record) => Some(record),
         Err(error) => {
             let folder = history.folder();

@@ -111,10 +111,55 @@ fn the_exit_code_of_a_real_rsync_says_how_good_the_copy_is() {
     let page = host.page();
     assert!(page.contains("backup_last_duration_seconds{") && !page.contains("backup_snapshots{"), "{page}");
 
-    let missing = host.run(&["--", "nice", "rsync", "-a", &format!("{from}/"), &format!("{from}/gone"), &to]);
+    let missing = host.run(&[
+        "--",
+        "flock",
+        "-n",
+        &host.path("lock"),
+        "nice",
+        "rsync",
+        "-a",
+        &format!("{from}/"),
+        &format!("{from}/gone"),
+        &to,
+    ]);
     assert_eq!((missing.code, host.result().as_deref()), (23, Some("partial")), "{}", missing.err);
     let script = host.run(&["--exit-code-of", "rsync", "--", "sh", "-c", "exit 24"]);
     assert_eq!((script.code, host.result().as_deref()), (24, Some("warning")));
+}
+
+#[test]
+#[ignore = "needs borg"]
+fn an_archive_of_a_real_borg_without_its_folder_is_incomplete() {
+    let host = Host::new();
+    let (repository, base) = (host.path("borg"), format!("BORG_BASE_DIR={}", host.path("base")));
+    assert!(
+        Command::new("env").args([&base, "borg", "init", "-e", "none", &repository]).status().expect("env").success()
+    );
+    for (archive, path, expected) in [
+        ("one", "config.yaml", (0, "ok")),
+        ("two", "not-mounted", (1, "partial")),
+        ("two", "config.yaml", (2, "failed")),
+    ] {
+        let (archive, lock) = (format!("{repository}::{archive}"), host.path("lock"));
+        let ran = host.run(&["flock", "-n", &lock, "env", &base, "borg", "create", &archive, &host.path(path)]);
+        assert_eq!((ran.code, host.result().as_deref()), (expected.0, Some(expected.1)), "{}", ran.err);
+    }
+}
+
+#[test]
+fn a_lock_that_is_held_is_not_taken_for_the_warning_of_a_real_tar() {
+    let host = Host::new();
+    let (lock, file) = (host.path("lock"), host.path("file"));
+    std::fs::write(&file, vec![0; 100_000]).expect("written");
+    let grow = format!("--checkpoint-action=exec=echo >> {file}");
+    let tar = ["tar", "cf", &host.path("a.tar"), "--checkpoint=1", &grow, &file];
+    let changed = host.run(&[&["nice"], &tar[..]].concat());
+    assert_eq!((changed.code, host.result().as_deref()), (1, Some("warning")), "{}", changed.err);
+    let held = std::fs::File::create(&lock).expect("created");
+    held.lock().expect("locked");
+    let refused = host.run(&[&["flock", "-w", "0", &lock], &tar[..]].concat());
+    assert_eq!((refused.code, host.result().as_deref()), (1, Some("failed")), "{}", refused.err);
 }
 
 #[test]
