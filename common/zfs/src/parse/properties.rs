@@ -152,17 +152,17 @@ mod tests {
     #[test]
     fn a_mount_point_is_inherited_with_the_rest_of_the_name() {
         for (set, expected) in [
-            (None, "/tank/home/eva"),
-            (Some(("/srv", "tank")), "/srv/home/eva"),
-            (Some(("/", "tank")), "/home/eva"),
-            (Some(("/eva", "tank/home/eva")), "/eva"),
+            (None, "/tank/users/eva"),
+            (Some(("/srv", "tank")), "/srv/users/eva"),
+            (Some(("/", "tank")), "/users/eva"),
+            (Some(("/eva", "tank/users/eva")), "/eva"),
             (Some(("/eva", "$recvd")), "/eva"),
             (Some(("legacy", "tank")), "legacy"),
         ] {
             let text = |key: &str, text: &str| field(key, Item::Text(text.to_owned()));
             let set = set.map(|(value, source)| Item::List(vec![text("value", value), text("source", source)]));
             let all: Vec<_> = set.map(|set| field("mountpoint", set)).into_iter().collect();
-            assert_eq!(properties(&pack(&all, true)).unwrap().mount_point_of("tank/home/eva").unwrap(), expected);
+            assert_eq!(properties(&pack(&all, true)).unwrap().mount_point_of("tank/users/eva").unwrap(), expected);
         }
         let volume = properties(&pack(&[property("type", Item::U64(3))], true)).unwrap();
         assert_eq!(volume.mount_point_of("tank/disk"), None);

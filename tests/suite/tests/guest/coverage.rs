@@ -62,6 +62,6 @@ fn exactly_the_datasets_without_a_copy_are_named() -> Result<()> {
     // The copies are six datasets and the repository.
     assert_eq!(counts, [("copy", 7), ("covered", 17), ("none", 3), ("scratch", 1)], "{states:#?}");
     let mounts = guest.shell(&format!("cat /proc/$(systemctl show -P MainPID {UNIT})/mountinfo"))?;
-    ensure!(mounts.contains("/tank/srv") && !mounts.contains("/home/eva"), "the unit sees the mounts below /home");
+    ensure!(mounts.contains("/tank/srv") && !mounts.contains("/eva"), "the unit sees the mounts below /home");
     guest.no_kernel_fault()
 }
