@@ -6,7 +6,7 @@ use gjallarhorn_suite::runbook;
 
 use super::*;
 
-/// What README.md says of restic, for the repository `odin` in the bucket `backups`.
+/// What `docs/backup/restic.md` says, for the repository `odin` in the bucket `backups`.
 const READ_RESTIC: &str = r#"{"Version": "2012-10-17", "Statement": [
   {"Effect": "Allow", "Action": "s3:ListBucket", "Resource": "arn:aws:s3:::backups"},
   {"Effect": "Allow", "Action": "s3:GetObject", "Resource": ["arn:aws:s3:::backups/odin/config",
@@ -32,13 +32,13 @@ fn server(photos: &Photos) -> Result<Minio> {
     Ok(minio)
 }
 
-/// Runs the commands of README.md that make a user and let it list dumps, and lets it read the repository too.
+/// Runs the commands of the page that make a user and let it list dumps, and lets it read the repository too.
 fn allow_as_documented(minio: &Minio) -> Result<()> {
     let page = fs::read_to_string(checkout().join("docs/backup/s3.md"))?;
-    let (_, section) = page.split_once("\n### Permissions\n").context("README.md has permissions")?;
+    let (_, section) = page.split_once("\n## Permissions\n").context("the page has permissions")?;
     let (_, policy) = section.split_once("```json\n").context("with a policy")?;
     let policy = policy.split("```").next().unwrap_or_default();
-    let commands = runbook::section(&page, "### Permissions").context("and commands")?.join("\n");
+    let commands = runbook::section(&page, "## Permissions").context("and commands")?.join("\n");
     let commands = commands.replace("SECRET", SECRET);
     minio.shell(&format!(
         "cat >list-dumps.json <<'END'\n{policy}END\n{commands}
