@@ -31,9 +31,17 @@ impl Node {
         self.configure(&found.replace(&format!("/{KUBECONFIG}"), "KUBECONFIG"))
     }
 
+    /// One reading, in an order that does not depend on the deadlines.
+    fn sorted_page(&self) -> Result<String> {
+        let page = self.exporter(&["once", "--role", "backup"])?;
+        let mut lines: Vec<&str> = page.lines().collect();
+        lines.sort_unstable();
+        Ok(lines.join("\n"))
+    }
+
     /// The labels of the series of each family that are not 0, in one reading.
     fn series<const N: usize>(&self, families: [&str; N]) -> Result<[Vec<String>; N]> {
-        let page = self.exporter(&["once", "--role", "backup"])?.replace('"', "");
+        let page = self.sorted_page()?.replace('"', "");
         Ok(families.map(|family| {
             let samples =
                 page.lines().filter_map(|line| line.strip_prefix(family)?.strip_prefix('{')?.split_once("} "));
@@ -58,7 +66,7 @@ impl Node {
     /// The page of the exporter with times as whole hours before or after now.
     fn page(&self) -> Result<String> {
         let mut out = String::new();
-        let text = self.exporter(&["once", "--role", "backup"])?;
+        let text = self.sorted_page()?;
         // Of the four outcomes of a backup, the one that it had.
         let is_shown = |line: &&str| {
             line.starts_with("backup_")

@@ -136,7 +136,7 @@ impl Volume {
 
     /// What stays the same when the pod is replaced: `namespace:volume`. No claim can have this name.
     pub(super) fn name_in_pod(&self) -> String {
-        format!("{}:{}", self.spec.pod.namespace, self.spec.volume)
+        format!("{}:{}", self.spec.pod.namespace, self.spec.volume).trim_start_matches(':').to_owned()
     }
 
     /// The name of the pod without its random parts, which replicas have in common.
