@@ -57,7 +57,8 @@ const WEEKDAYS: Field =
 const YEARS: Field = Field { first: 1970, last: 2099, names: &[] };
 
 impl Dialect {
-    /// The same times in a form that every program reads alike: lists of numbers. `None` if it has too few or too many fields.
+    /// The same times in a form that every program reads alike: lists of numbers. `None` if it has too few or too many fields,
+    /// or one without a value.
     pub(super) fn translate(self, text: &str) -> Option<String> {
         let text = text.to_ascii_lowercase();
         if text == "@midnight" {
@@ -73,13 +74,19 @@ impl Dialect {
         let [minutes, hours, days, months, weekdays] = *fields else { return None };
         let is_star = |field: &str| field.starts_with(['*', '?']);
         let is_both = self == Dialect::Vixie && (is_star(days) || is_star(weekdays));
-        let (days, weekdays) = (self.list(days, &DAYS), self.list(weekdays, &WEEKDAYS));
+        let (days, weekdays) = match (self.list(days, &DAYS), self.list(weekdays, &WEEKDAYS)) {
+            // A field without a value adds no day to those of the other.
+            (days, weekdays) if days.is_empty() && weekdays != "*" => ("*".to_owned(), weekdays),
+            (days, weekdays) if weekdays.is_empty() && days != "*" => (days, "*".to_owned()),
+            both => both,
+        };
         // With `+`, a day must match both fields. Without it, one is enough.
         let both = if is_both && days != "*" && weekdays != "*" && !weekdays.starts_with('+') { "+" } else { "" };
         let (seconds, minutes, hours) =
             (self.list(seconds, &MINUTES), self.list(minutes, &MINUTES), self.list(hours, &HOURS));
         let (months, year) = (self.list(months, &MONTHS), self.list(year, &YEARS));
-        Some(format!("{seconds} {minutes} {hours} {days} {months} {both}{weekdays} {year}"))
+        let fields = [seconds, minutes, hours, days, months, format!("{both}{weekdays}"), year];
+        fields.iter().all(|field| !field.is_empty()).then(|| fields.join(" "))
     }
 
     /// `*`, or the values of a field one by one. An entry that is no range of this field stays as it is.
@@ -101,7 +108,10 @@ impl Dialect {
         for entry in entries {
             match self.values(entry, field) {
                 Some(found) => values.extend(found),
-                None => others.push(entry.to_owned()),
+                None => {
+                    let last_in_month = entry.strip_suffix('l').and_then(|day| field.value(day));
+                    others.push(last_in_month.map_or_else(|| entry.to_owned(), |day| format!("{day}L")));
+                }
             }
         }
         values.iter().map(u64::to_string).chain(others).collect::<Vec<_>>().join(",")
@@ -120,7 +130,9 @@ impl Dialect {
             None => (value(range)?, value(range)?),
         };
         let step: u64 = step.map_or(Some(1), |step| step.parse().ok())?;
-        (first <= last && step > 0).then(|| (first..=last).step_by(usize::try_from(step).unwrap_or(usize::MAX)))
+        // In cronexpr a range that ends before its start has no values.
+        ((first <= last || self == Dialect::Cronexpr) && step > 0)
+            .then(|| (first..=last).step_by(usize::try_from(step).unwrap_or(usize::MAX)))
     }
 }
 

@@ -79,6 +79,7 @@ fn what_is_no_schedule_is_refused_with_a_reason() {
     assert!(error("").contains("five fields"), "{}", error(""));
     assert!(error("CRON_TZ=Europe/Bärlin 0 3 * * *").contains("`Europe/Bärlin`"));
     assert!(error("0 3 31 2 *").contains("never comes"), "{}", error("0 3 31 2 *"));
+    assert!(error("0 , * * *").contains("is no cron expression"));
     assert!(error("@every ten minutes").contains("is no cron expression"));
 }
 
@@ -143,6 +144,8 @@ fn a_line_of_kopia_can_have_a_comment_and_a_year() {
         ("0 3 * * * *", "19 03:00, 20 03:00, 21 03:00, 22 03:00"),
         ("0 3 * January Sunday 2027", "03 03:00, 10 03:00, 17 03:00, 24 03:00"),
         ("0 30 4/12 * * ? *", "18 16:30, 19 04:30, 19 16:30, 20 04:30"),
+        ("0 22-6,3 20-5 * mon", "21 03:00, 28 03:00, 04 03:00, 11 03:00"),
+        ("0 3 * * fridayL", "25 03:00, 29 03:00, 26 03:00, 26 03:00"),
         ("0 3 L * *", "31 03:00, 31 03:00, 28 03:00, 31 03:00"),
     ] {
         assert_eq!(read(line).as_deref(), Some(expected), "{line}");
