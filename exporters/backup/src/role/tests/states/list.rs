@@ -139,6 +139,7 @@ pub(super) const STATES: [State; 16] = [
     },
     State {
         name: "renamed",
+        backups: &[(74, Good), (50, Good), (2, Good)],
         item: "store",
         sign: |page| page.text.contains("backup_lost_total") && !page.explained.contains("LOST"),
         ..OK

@@ -92,6 +92,11 @@ fn files(state: &State, root: &Path) -> Option<Prepared> {
     Some(("files: {newest-in: /dumps}".to_owned(), None))
 }
 
+/// A snapshot keeps the name that its host or folder had.
+fn named_as_then((item, time, made): One) -> One {
+    (if item == "store" && time < NOON - DAY { OK.item } else { item }, time, made)
+}
+
 fn secret(root: &Path, text: &str) -> String {
     let file = root.join("secret");
     write(&file, text, NOON);
@@ -100,8 +105,7 @@ fn secret(root: &Path, text: &str) -> String {
 }
 
 fn restic(state: &State, root: &Path) -> Option<Prepared> {
-    // The snapshots keep the old name of a host or a path, which becomes overdue.
-    if state.has(&[Failed, Partial]) || state.is_paused || state.item != OK.item {
+    if state.has(&[Failed, Partial]) || state.is_paused {
         return None;
     }
     let repository = root.join("restic");
@@ -110,7 +114,7 @@ fn restic(state: &State, root: &Path) -> Option<Prepared> {
         fs::create_dir_all(repository.join(folder)).unwrap();
     }
     fs::write(repository.join("keys/1"), key_file(&KEY, "right")).unwrap();
-    for one @ (item, time, made) in state.all() {
+    for one @ (item, time, made) in state.all().map(named_as_then) {
         let summary = json!({
             "backup_start": rfc(time - 600), "backup_end": rfc(time), "total_files_processed": made.files(),
             "total_bytes_processed": made.bytes(), "data_added": if made == Unchanged { 0 } else { made.bytes() },
@@ -130,7 +134,7 @@ fn restic(state: &State, root: &Path) -> Option<Prepared> {
 
 /// A kopia server names only the newest snapshot of each source.
 fn kopia(state: &State, root: &Path) -> Option<Prepared> {
-    if state.has(&[Failed, Small]) || state.is_paused || state.item != OK.item || state.store == Store::Unmounted {
+    if state.has(&[Failed, Small]) || state.is_paused || state.store == Store::Unmounted {
         return None;
     }
     let source = |(part, time, made): One| {
@@ -141,7 +145,7 @@ fn kopia(state: &State, root: &Path) -> Option<Prepared> {
         let name = json!({"host": "odin", "userName": "root", "path": format!("/srv/{part}")});
         (part, json!({"source": name, "status": "IDLE", "lastSnapshot": snapshot}))
     };
-    let newest: BTreeMap<&str, Value> = state.by_part().map(source).collect();
+    let newest: BTreeMap<&str, Value> = state.by_part().map(named_as_then).map(source).collect();
     let answer = json!({"sources": newest.into_values().collect::<Vec<_>>()}).to_string();
     let status = if state.is_readable() { "200 OK" } else { "403 Forbidden" };
     let server = Fake::start(move |_| response(status, "", &answer));
