@@ -171,10 +171,7 @@ impl Coverage {
     }
 
     fn rows(&self, known: &mut Known, now: Timestamp) -> Vec<Row> {
-        fn current<'a, T>(
-            list: Option<&'a (Timestamp, Vec<T>)>,
-            is_current: impl Fn(Timestamp) -> bool,
-        ) -> Option<&'a [T]> {
+        fn current<T>(list: Option<&(Timestamp, Vec<T>)>, is_current: impl Fn(Timestamp) -> bool) -> Option<&[T]> {
             list.filter(|(read, _)| is_current(*read)).map(|(_, list)| list.as_slice())
         }
         let originals = Originals {
