@@ -17,6 +17,8 @@ use crate::parse::restic::{Group, GroupBy};
 
 /// After so long a time without a snapshot, people may wonder why.
 const QUIET: SignedDuration = SignedDuration::from_hours(32);
+/// Of one kind.
+const MOST_NOTES: usize = 5;
 
 /// `all` has every snapshot, oldest first.
 pub(super) fn reading(all: &[Stored], config: &Config, locks: &Locks, now: Timestamp) -> Result<Reading, Failure> {
@@ -31,12 +33,19 @@ pub(super) fn reading(all: &[Stored], config: &Config, locks: &Locks, now: Times
         None => good_ones.contains_key(group) || !is_only_a_failed_try(group, series, &good_ones, now),
     });
     notes.extend(grouping::advice(&groups, config.group_by.unwrap_or(GroupBy::USUAL)));
-    notes.extend(groups.iter().find(|(_, series)| may_skip_unchanged(series, now)).map(|(group, _)| {
-        format!(
-            "{group} has no new snapshot. If its job has `--skip-if-unchanged`, good runs leave no trace: \
+    let ended = groups.iter().filter(|(_, series)| is_quiet(series, now));
+    let kept = ended
+        .clone()
+        .filter_map(|(group, _)| newer.get(group).and_then(|(holds, other)| why_kept(group, *holds, other)));
+    notes.extend(kept.take(MOST_NOTES));
+    notes.extend(ended.clone().find(|(group, series)| !newer.contains_key(*group) && may_skip_unchanged(series)).map(
+        |(group, _)| {
+            format!(
+                "{group} has no new snapshot. If its job has `--skip-if-unchanged`, good runs leave no trace: \
              remove that option, or watch the job with `runs`"
-        )
-    }));
+            )
+        },
+    ));
 
     let mut reading = Reading { notes, originals: Some(BTreeSet::new()), ..Reading::default() };
     for (group, series) in groups.iter().chain(&extra) {
@@ -50,10 +59,7 @@ pub(super) fn reading(all: &[Stored], config: &Config, locks: &Locks, now: Times
         };
         item.running_since = locks.running_since(now, is_host);
         item.is_extra = extra.contains_key(group);
-        if let Some((holds, other)) = newer.get(group).filter(|(holds, _)| *holds != Holds::Yes) {
-            item.may_be_replaced = *holds == Holds::Maybe;
-            item.problem = is_quiet(series, now).then(|| why_kept(*holds, other));
-        }
+        item.may_be_replaced = newer.get(group).is_some_and(|(holds, _)| *holds == Holds::Maybe);
         reading.items.insert(group.to_string(), item);
     }
     if reading.items.is_empty() {
@@ -77,20 +83,21 @@ fn is_only_a_failed_try(group: &Group, series: &Series, good: &Groups, now: Time
         && others.any(|(_, newer)| replaced::holds(series, group.paths(), newer, 0) != Holds::No)
 }
 
-fn why_kept(holds: Holds, other: &Group) -> String {
+fn why_kept(group: &Group, holds: Holds, other: &Group) -> Option<String> {
     match holds {
-        Holds::No => format!("the newer backups of {other} leave out this data, by their excludes or their size"),
-        _ => format!(
-            "restic does not show whether the newer backups of {other} hold this data; if `restic ls` finds it there, \
-             add this item to `retired`"
-        ),
+        Holds::No => Some(format!("{group} is not in the newer backups of {other}, by their excludes or their size")),
+        Holds::Maybe => Some(format!(
+            "restic does not show whether {group} is in the newer backups of {other}. If it is overdue and \
+             `restic ls` finds its files there, add it to `retired`"
+        )),
+        Holds::Yes => None,
     }
 }
 
 /// Whether a job that has stopped never stored a snapshot without a change. The option came with the summary, in restic 0.17.
-fn may_skip_unchanged(series: &Series, now: Timestamp) -> bool {
+fn may_skip_unchanged(series: &Series) -> bool {
     let has_changes = |stored: &&Stored| stored.added() > Some(0) && !stored.origin.is_stream;
-    is_quiet(series, now) && series.iter().rev().take(30).all(has_changes)
+    series.iter().rev().take(30).all(has_changes)
 }
 
 fn is_quiet(series: &Series, now: Timestamp) -> bool {

@@ -46,6 +46,7 @@ fn the_data_of_another_old_job_is_not_taken_for_that_of_this_one() {
     watched.add(48, &json!({"size": 600_000_000, "added": 500_000_000}));
     watched.add(1, &json!({"paths": ["/etc", "/srv"], "size": 600_000_000}));
     assert_eq!(names(&watched.read("")), ["odin:/etc,/srv", "odin:/srv/music", PHOTOS]);
+    assert!(watched.read("").notes[1].starts_with("odin:/srv/photos is not in the newer backups of odin:/srv,"));
 }
 
 #[test]
