@@ -54,7 +54,28 @@ pub struct PeerExporters {
     discovery: Discovery,
     /// The header `Authorization`.
     authorization: Option<Secret>,
-    runtime: Runtime,
+    runtime: OwnRuntime,
+}
+
+/// A runtime that may be dropped on an event loop, as the polls are when a command ends.
+#[derive(Debug)]
+struct OwnRuntime(Option<Runtime>);
+
+impl OwnRuntime {
+    fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
+        match &self.0 {
+            Some(runtime) => runtime.block_on(future),
+            None => unreachable!("it is taken only when it is dropped"),
+        }
+    }
+}
+
+impl Drop for OwnRuntime {
+    fn drop(&mut self) {
+        if let Some(runtime) = self.0.take() {
+            runtime.shutdown_background();
+        }
+    }
 }
 
 impl PeerExporters {
@@ -75,7 +96,7 @@ impl PeerExporters {
         let basic = |pair: Secret| Secret::new(format!("Basic {}", BASE64_STANDARD.encode(pair.reveal())));
         let client = Client::new(settings).map_err(|error| start_failed().because(error))?;
         let runtime = Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.map_err(|error| start_failed().because(error))?;
+        let runtime = OwnRuntime(Some(runtime.map_err(|error| start_failed().because(error))?));
         let (config, discovery) = (config.clone(), Discovery::new(4 * timeout)?);
         Ok(PeerExporters { timeout, config, client, discovery, authorization: credentials.map(basic), runtime })
     }

@@ -64,7 +64,7 @@ fn a_worker_may_be_stopped_and_the_only_voter_may_not() -> Result<()> {
     cluster.node(2)?.join_as_worker()?;
     for exporter in &exporters {
         wait_for(exporter, "quorum_worker_info", &[r#"node="pi-2""#])?;
-        let (code, sentence) = ask(&cluster, exporter, Installation::Package, "pi-2")?;
+        let (code, sentence) = exporter.command_to_service(&["safe-to-stop", "pi-2"])?;
         ensure!(code == 0 && sentence.contains("it is a worker"), "{sentence}");
     }
     assert_eq!(ask(&cluster, &exporters[0], Installation::Package, "pi-1")?.0, 1);

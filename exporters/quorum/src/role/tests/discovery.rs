@@ -134,3 +134,11 @@ fn an_objection_takes_back_every_yes_but_that_of_its_own_node() {
     assert_eq!(answers, [SafeToStop::No, SafeToStop::No, SafeToStop::Yes, SafeToStop::No]);
     assert_eq!(advice[0].sentence, "No, do not stop pi-1: pi-3 is busy.");
 }
+
+#[test]
+fn the_polls_may_be_dropped_on_an_event_loop() {
+    let cluster = FakeCluster::three();
+    let role = TestRole::new(&cluster, &config());
+    assert!(role.run(EXPORTERS_POLL, at(0)).is_ok());
+    tokio::runtime::Builder::new_current_thread().build().unwrap().block_on(async { drop(role) });
+}
