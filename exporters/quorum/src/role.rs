@@ -209,17 +209,23 @@ impl Shared {
         self.state.store(state);
     }
 
-    /// The report of this node to another exporter. With `fresh` the members are probed first. The leader always reads
+    /// The report of this node to another exporter. With `fresh` the disk is read and the members are probed first. The leader always reads
     /// its disk first, since the others compare their logs with it.
     async fn report(&self, requested: Timestamp, fresh: bool, version: u32) -> Answer {
+        let is_leader = lock(&self.readings).is_leader();
+        if fresh || is_leader {
+            self.on_demand.wait(&[RAFT_POLL], requested, DISK_TIMEOUT).await;
+        }
+        // The log grows while the members are probed, and a healthy voter would never match its later end.
+        let leader_index = lock(&self.readings).last_index_since(requested).filter(|_| is_leader);
         if fresh {
             let timeout = PROBE_DEADLINES * self.config.deadline.get();
             self.on_demand.wait_spaced(&[DQLITE_POLL], requested, timeout).await;
         }
-        if fresh || lock(&self.readings).is_leader() {
-            self.on_demand.wait(&[RAFT_POLL], requested, DISK_TIMEOUT).await;
+        let mut report = lock(&self.readings).report(requested, fresh, &self.config);
+        if let (Some(disk), Some(index)) = (&mut report.disk, leader_index) {
+            disk.last_index = index;
         }
-        let report = lock(&self.readings).report(requested, fresh, &self.config);
         http::json(200, &ExporterReport { version, ..report })
     }
 

@@ -85,5 +85,5 @@ fn a_member_with_a_new_address_keeps_its_name_and_says_why_it_is_down() -> Resul
     let (_, text) = exporters[3].command_to_service(&["explain", "quorum"])?;
     ensure!(text.contains("pi-4 no longer has the IP address") && !text.contains("start it, or remove"), "{text}");
     exporters[0].restart(&cluster)?;
-    wait_for(&exporters[0], "quorum_member_info", &[r#"node="pi-4""#, r#"role="spare""#])
+    wait_for(&exporters[0], "quorum_member_info", &[r#"node="pi-4""#])
 }

@@ -5,11 +5,15 @@
 //! quorum. While a cluster writes, only two readings in the right order show this: first the log here, then the
 //! leader's. If both end at the same index, nothing was missing here.
 
+use std::time::Duration;
+
 use gjallarhorn_service::Timestamp;
 
 /// After this many comparisons in a row without a match the voter does not count: half a minute at the default
 /// interval. A healthy voter misses a few while the cluster writes a lot.
 const MAX_MISSES: u32 = 10;
+/// A miss counts only this long after the last one. Each `safe-to-stop` adds a comparison, and many of them in a row prove nothing.
+const MISS_SPACING: Duration = Duration::from_secs(2);
 /// If the leader wrote more entries than this since the last comparison, even a healthy voter may be behind every time.
 const BUSY: u64 = 100;
 
@@ -22,6 +26,8 @@ pub(super) struct LogSync {
     last_comparison: Option<(Timestamp, u64)>,
     /// Comparisons without a match since the last match. Those on a busy cluster are not counted.
     misses: u32,
+    /// When the last of them was counted.
+    last_miss: Option<Timestamp>,
 }
 
 impl LogSync {
@@ -39,7 +45,10 @@ impl LogSync {
         if own_index == leader_index {
             self.last_in_sync = Some((leader, at));
             self.misses = 0;
-        } else if previous.is_none_or(|(_, previous)| leader_index.saturating_sub(previous) <= BUSY) {
+        } else if previous.is_none_or(|(_, previous)| leader_index.saturating_sub(previous) <= BUSY)
+            && self.last_miss.is_none_or(|last| at.since(last) >= MISS_SPACING)
+        {
+            self.last_miss = Some(at);
             self.misses = self.misses.saturating_add(1);
         }
     }
@@ -57,8 +66,6 @@ impl LogSync {
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use proptest::prelude::*;
 
     use super::*;
@@ -112,6 +119,15 @@ mod tests {
         assert_eq!(sync.last_in_sync(), Some((7, at(0))));
         sync.set_leader(None);
         assert_eq!(sync.last_in_sync(), None);
+    }
+
+    #[test]
+    fn many_comparisons_within_seconds_are_no_proof() {
+        let mut sync = LogSync::default();
+        for time in (0..40).map(|number| Duration::from_millis(250 * number)) {
+            sync.compare(Timestamp::at(time, time), 7, 4, 5);
+        }
+        assert!(!sync.stays_behind());
     }
 
     #[test]
