@@ -67,20 +67,25 @@ impl Comparison {
         let (mut earlier, later): (Vec<_>, Vec<_>) =
             backups.iter().copied().filter(|backup| backup.is_good()).partition(|backup| !self.has(backup));
         let mut good: Vec<&Backup> = Vec::new();
+        // The first one of those that have the same parts.
+        let mut first = 0;
         for backup in later {
             let before = good.last();
             let is_next = |old: &Baseline| {
                 old.at < backup.finished.as_second()
                     && before.is_none_or(|before| old.is_settled && before.finished.as_second() <= old.at)
             };
-            let baseline = remembered.filter(is_next).or_else(|| Baseline::of(&good).filter(|own| own.is_settled));
+            let baseline =
+                remembered.filter(is_next).or_else(|| Baseline::of(&good[first..]).filter(|own| own.is_settled));
             // A part that is missing is named by itself, and may have been removed on purpose.
-            let has_same_parts = before.is_none_or(|before| has_parts_of(backup, before));
-            if !(has_same_parts && baseline.is_some_and(|baseline| baseline.refuses(backup))) {
-                good.push(backup);
+            if before.is_some_and(|before| !has_parts_of(backup, before)) {
+                first = good.len();
+            } else if baseline.is_some_and(|baseline| baseline.refuses(backup)) {
+                continue;
             }
+            good.push(backup);
         }
-        let baseline = match (Baseline::of(&good), remembered) {
+        let baseline = match (Baseline::of(&good[first..]), remembered) {
             (Some(own), Some(old)) if own.at == old.at => Some(old),
             (Some(own), _) => Some(own),
             (None, old) => old,

@@ -158,6 +158,17 @@ fn a_part_that_was_removed_on_purpose_is_not_missed() {
 }
 
 #[test]
+fn the_small_rest_of_a_backup_whose_large_part_is_gone_stays_good() {
+    let night = |hour| with_parts(hour, &[("db", 1000), ("photos", 21_000_000)][..if hour <= 5 { 2 } else { 1 }]);
+    let (backups, mut state): (Vec<_>, _) = ((1..=9).map(night).collect(), TargetState::default());
+    for end in 1..=backups.len() {
+        state.read(of(&backups[..end]), &plan(), at(9 * HOUR));
+        assert_eq!(state.items[""].status.last_bad(), None, "{end}");
+    }
+    assert_eq!(lacking(&state), [("photos", PartState::Missing)]);
+}
+
+#[test]
 fn what_the_source_still_schedules_or_attempts_is_not_forgotten_and_the_rest_is_listed() {
     let now = 1000 * HOUR;
     let mut reading = reading(&[("dead", 1000), ("fine", now), ("scheduled", 1000), ("tried", 1000)]);
