@@ -6,9 +6,8 @@ use scrypt::Params;
 use serde::Deserialize;
 
 use super::cipher::Key;
-use super::lean_scrypt;
 
-/// Memory that testing a password takes at most, in bytes. It is what restic chooses today.
+/// The bytes of memory that restic chooses today for testing a password.
 const MEMORY: u64 = 32 << 20;
 /// What a key file may ask for: early versions of restic chose 64 MiB, rustic chooses 128. A key file is not authenticated, so
 /// anyone who can write to the repository can ask for any amount.
@@ -82,15 +81,18 @@ impl KeyFile {
         })
     }
 
-    /// The master key of the repository; `None` if the key file has another password. Takes up to 32 MiB of memory and about a
+    /// The bytes that testing a password takes, up to 128 MiB.
+    #[must_use]
+    pub fn memory(&self) -> u64 {
+        asked(self.costs.n(), self.costs.r())
+    }
+
+    /// The master key of the repository; `None` if the key file has another password. Takes [`KeyFile::memory`] and about a
     /// second of processor time.
     #[must_use]
     pub fn open(&self, password: &str) -> Option<Key> {
         let mut derived = [0; 64];
-        match usize::try_from(asked(self.costs.n(), self.costs.r()).div_ceil(MEMORY)).ok()? {
-            1 => scrypt::scrypt(password.as_bytes(), &self.salt, &self.costs, &mut derived).ok()?,
-            step => lean_scrypt::derive(password.as_bytes(), &self.salt, &self.costs, step, &mut derived)?,
-        }
+        scrypt::scrypt(password.as_bytes(), &self.salt, &self.costs, &mut derived).ok()?;
         let (encrypt, mac) = derived.split_first_chunk()?;
         let (mac_k, mac_r) = mac.split_first_chunk()?;
         let key = Key { encrypt: *encrypt, mac_k: *mac_k, mac_r: mac_r.try_into().ok()? };
@@ -107,8 +109,7 @@ fn costs(n: u64, r: u32, p: u32) -> Result<Params, KeyError> {
     if n < 2 || !n.is_power_of_two() || r == 0 || p == 0 {
         return Err(KeyError::Malformed(format!("scrypt cannot use N={n}, r={r}, p={p}")));
     }
-    // Blocks that are computed again take time too.
-    let passes = u64::from(p).saturating_mul(asked(n, r).div_ceil(MEMORY).saturating_pow(2));
+    let passes = u64::from(p).saturating_mul(asked(n, r).div_ceil(MEMORY));
     if asked(n, r) > MOST_ASKED || passes > MOST_PASSES || r > LARGEST_BLOCK {
         return Err(KeyError::Expensive);
     }

@@ -5,7 +5,6 @@ pub mod cipher;
 pub mod file;
 pub mod group;
 pub mod key;
-mod lean_scrypt;
 pub mod lock;
 pub mod snapshot;
 

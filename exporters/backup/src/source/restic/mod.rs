@@ -4,6 +4,7 @@
 //! Without it there are only the times of files. [`locks`] show what is running.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::sync::Mutex;
 
 use gjallarhorn_service::failure::chain;
@@ -22,6 +23,7 @@ mod grouping;
 mod hosts;
 mod items;
 mod locks;
+mod memory;
 mod paths;
 mod replaced;
 mod snapshots;
@@ -203,7 +205,9 @@ impl Restic {
             why.push_str(", which is empty");
         }
         for file in &attempt.files {
-            match KeyFile::parse(&self.store.get(&format!("keys/{file}"), FILE_LIMIT)?) {
+            let parsed = KeyFile::parse(&self.store.get(&format!("keys/{file}"), FILE_LIMIT)?);
+            let fits = |key: KeyFile| memory::check(key.memory(), Path::new("/")).map(|()| key);
+            match parsed.map_err(|error| error.to_string()).and_then(fits) {
                 Ok(file) => {
                     let _one_at_a_time = lock(&PASSWORD_TEST);
                     if let Some(key) = file.open(attempt.password.reveal()) {
