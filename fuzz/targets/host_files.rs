@@ -8,6 +8,7 @@ use gjallarhorn_role_node::parse::{
 };
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    let _ = mounts::parse(bytes);
     let _ = (fstab::swap_entries(bytes), auxv::auxv(bytes), mounts::is_mount_point(bytes, "/sys/fs/cgroup"));
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     let settings = ini::Ini::parse(text);

@@ -7,6 +7,8 @@ use std::path::{Component, Path, PathBuf};
 use gjallarhorn_host::mounts::{self, Mount};
 use gjallarhorn_service::bounded;
 
+use crate::source::SourceConfig;
+
 /// The largest table of mounts.
 const MOUNTS_LIMIT: usize = 4 * 1024 * 1024;
 /// More symbolic links are not followed.
@@ -30,12 +32,20 @@ impl Places {
         Places { root: root.to_owned(), mounts: mounts::parse(mountinfo).into_iter().filter(is_below).collect() }
     }
 
-    /// The place of a target of this kind and location, in words.
-    pub(crate) fn of(&self, kind: &str, location: &str) -> String {
+    /// The place of a target, in words.
+    pub(crate) fn of(&self, source: &SourceConfig) -> String {
+        match source.kubeconfig() {
+            Some(kubeconfig) => format!("the cluster of {kubeconfig}"),
+            None if source.is_of_cluster() => "the cluster".to_owned(),
+            None => self.of_location(source.kind(), &source.location()),
+        }
+    }
+
+    fn of_location(&self, kind: &str, location: &str) -> String {
         match (location.strip_prefix('/'), location.split_once("://")) {
             (Some(path), _) => self.of_path(self.root.join(path)),
             (None, Some((_, url))) => url.split('/').next().unwrap_or(url).rsplit('@').next().unwrap_or(url).to_owned(),
-            // One child process, API server or folder answers for all of them.
+            // One child process or folder answers for all of them.
             (None, None) => format!("the kind `{kind}`"),
         }
     }
@@ -129,7 +139,7 @@ mod tests {
             ("s3:https://s3.example.org/bucket/a@b", "s3.example.org"),
             ("tank/photos", "the kind `zfs`"),
         ] {
-            assert_eq!(places.of("zfs", location), place, "{location}");
+            assert_eq!(places.of_location("zfs", location), place, "{location}");
         }
     }
 }

@@ -99,7 +99,7 @@ impl Backup {
                 kind: target.source.kind(),
                 method: target.source.method(),
                 location: target.source.location(),
-                place: places.of(target.source.kind(), &target.source.location()),
+                place: places.of(&target.source),
                 is_stored: AtomicBool::new(remembered.records == records),
                 state: Mutex::new((Arc::new(remembered), None)),
                 note: target.source.note(),
