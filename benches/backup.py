@@ -1,198 +1,310 @@
 #!/usr/bin/env python3
-"""Measures the backup role with 50 targets, beside restic's own list of snapshots.
+"""Measures the backup role under the limits of the shipped unit and chart, and beside restic. Needs root.
 
-    benches/backup.py [--exporter FILE] [--seconds 120]
+    benches/backup.py [--exporter FILE]
 
-30 targets are restic repositories with 60 snapshots each, 10 are folders with 60 dumps, 10 are jobs that report their runs. The
-exporter reads all of them every 10 s, more often than anybody needs, and is not scraped meanwhile. Beside it `restic snapshots
---json` runs for each repository, as exporters that call restic do. Then the exporter reads a folder with a million files. The result
-is written to benches/results/backup.md and printed.
+The result, which says how it is measured, is written to benches/results/backup.md and printed. The exporter must not end in any run.
 """
+
 import argparse
 import datetime
+import gzip
 import http.client
 import os
 import platform
+import re
 import shutil
+import signal
+import statistics
 import subprocess
 import tempfile
 import time
+from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 
-from lib.procs import cpu_ns, get, series, status, wait_until_ready
+from lib import limits
+from lib.backups import FEW, MANY, RESTIC, Machine
+from lib.procs import cpu_ns, family, get, series, status, wait_until_ready
 from side_by_side import free_port
 from zfs_guest import BY_HAND
 
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parent
-RESTIC = [str(TOP / "tests/rig/restic/restic.sh"), "trixie"]
-REPOSITORIES, FOLDERS, JOBS, SNAPSHOTS = 30, 10, 10, 60
-INTERVAL = 10
-FILES = 1_000_000
-IDLE_KIB, PEAK_KIB, SHARE = 12 * 1024, 48 * 1024, 0.1
+SIZES = (50, 125, 250, 500)
+LARGE, HANGING, MOST_TARGETS, FILES = 30, 100, 1000, 1_000_000
+INTERVAL, REFRESHES, SCRAPES = 10, 3, 15
+IDLE_KIB, KEY_KIB, PEAK_KIB, SHARE = 12 * 1024, 48 * 1024, 64_000_000 // 1024, 0.1
+READ = re.compile(rb'^gjallarhorn_source_last_success_timestamp_seconds\{role="backup",source="\w+",item="[^"]+"\} (\S+)$', re.MULTILINE)
 
 
-def main() -> None:
-    options = arguments()
-    with tempfile.TemporaryDirectory() as folder:
-        work = Path(folder)
-        config = targets(work, options.exporter)
-        with exporter(options.exporter, work, config) as (pid, port):
-            first = wait_until_read(port, REPOSITORIES + FOLDERS + JOBS)
-            ours = {"first_s": first, **refreshes(pid, options.seconds)}
-            ours |= {"idle_kib": status(pid, "VmRSS"), "peak_kib": status(pid, "VmHWM"), "series": series(page(port))}
-        with exporter(options.exporter, work, config.splitlines()[0]) as (pid, port):
-            wait_until_read(port, 1)
-            time.sleep(INTERVAL)
-            ours["one_kib"] = status(pid, "VmRSS")
-        restic = listed(work)
-    # Files in memory: a disk would be measured, and not the program.
-    with tempfile.TemporaryDirectory(dir="/dev/shm") as folder:
-        million = many_files(Path(folder), options.exporter)
-    text = report(options, ours, restic, million)
-    result = HERE / "results" / "backup.md"
-    notes = result.read_text().partition(BY_HAND)[2]
-    result.write_text(f"{text}\n{BY_HAND}{notes}")
-    print(text)
+class Exporter:
+    """A running exporter in a control group of its own."""
 
+    def __init__(self, machine: Machine, shipped: limits.Limits, targets: list[str]) -> None:
+        self.targets, self.config, self.port = targets, machine.work / "exporter.yaml", free_port()
+        state = machine.work / "state"
+        shutil.rmtree(state, ignore_errors=True)
+        shutil.copytree(machine.work / "runs", state, copy_function=os.link)
+        self.configure(INTERVAL + 1)
+        self.group, self.most_files = limits.Group(shipped), 0
+        argv = [
+            str(machine.program),
+            "serve",
+            "--role",
+            shipped.roles,
+            "--config",
+            str(self.config),
+            "--state-dir",
+            str(state),
+            "--root",
+            str(machine.root),
+            f"--web.listen-address=127.0.0.1:{self.port}",
+        ]
+        with (machine.work / "log").open("w") as log:
+            self.child = subprocess.Popen(argv, stderr=log, preexec_fn=self.group.enter)
 
-def arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--exporter", type=Path, default=TOP / "dist/x86_64-unknown-linux-musl/gjallarhorn-exporter")
-    parser.add_argument("--seconds", type=int, default=120)
-    return parser.parse_args()
+    def configure(self, interval: int) -> None:
+        self.config.write_text(f"backup:\n  interval: {interval}s\n  targets:\n" + "".join(f"    {line}\n" for line in self.targets))
 
+    def page(self) -> bytes:
+        assert self.child.poll() is None, f"the exporter has ended with {self.child.returncode}"
+        self.most_files = max(self.most_files, len(os.listdir(f"/proc/{self.child.pid}/fd")))
+        body = get(http.client.HTTPConnection("127.0.0.1", self.port, timeout=60), "gzip")
+        return gzip.decompress(body) if body.startswith(b"\x1f\x8b") else body
 
-def environment(work: Path) -> dict[str, str]:
-    return {**os.environ, "RESTIC_PASSWORD": "right", "RESTIC_CACHE_DIR": str(work / "cache")}
+    def wait_until_read(self, count: int, since: float = 0) -> None:
+        """Scrapes twice a second, until so many targets were read after a time."""
+        end = time.monotonic() + 900
+        while (read := sum(float(at) > since for at in READ.findall(self.page()))) < count:
+            assert time.monotonic() < end, f"only {read} of {count} targets were read"
+            time.sleep(0.5)
 
+    def reload(self) -> None:
+        self.configure(INTERVAL)
+        self.child.send_signal(signal.SIGHUP)
+        while not re.search(rb'interval_seconds\{role="backup",source="\w+",item="[^"]+"\} %d\n' % INTERVAL, self.page()):
+            time.sleep(0.1)
 
-def targets(work: Path, program: Path) -> str:
-    """Makes the targets, and returns the section of the configuration."""
-    (work / "password").write_text("right\n")
-    (work / "password").chmod(0o600)
-    (work / "data").mkdir()
-    first = work / "restic-0"
-    restic = [*RESTIC, "--quiet", "--repo", str(first)]
-    subprocess.run([*restic, "init"], env=environment(work), check=True)
-    for number in range(SNAPSHOTS):
-        (work / "data" / "file").write_text(str(number))
-        subprocess.run([*restic, "backup", "--host", "odin", str(work / "data")], env=environment(work), check=True)
-    lines = []
-    for number in range(REPOSITORIES):
-        if number > 0:
-            shutil.copytree(first, work / f"restic-{number}")
-        lines.append(f"restic-{number}: {{restic: {{repository: {work}/restic-{number}, password-file: {work}/password}}}}")
-    for number in range(FOLDERS):
-        (work / f"dumps-{number}").mkdir()
-        for dump in range(SNAPSHOTS):
-            (work / f"dumps-{number}" / str(dump)).write_text("dump")
-        lines.append(f"dumps-{number}: {{files: {{newest-in: {work}/dumps-{number}}}}}")
-    for number in range(JOBS):
-        run = [str(program), "run", "--state-dir", str(work / "state"), "--target", f"job-{number}", "--", "true"]
-        for _ in range(SNAPSHOTS // 2):
-            subprocess.run(run, check=True)
-        lines.append(f"job-{number}: {{runs: {{}}}}")
-    return "".join(f"    {line}\n" for line in lines)
+    def kib(self, key: str) -> int:
+        """The children are the same program, so their pages of it are not counted again."""
+        return status(self.child.pid, key) + sum(status(child, "RssAnon") for child in family(self.child.pid)[1:])
+
+    def cpu_ms(self) -> float:
+        return float(cpu_ns(self.child.pid)) / 1e6
+
+    def scrape_ms(self) -> float:
+        before = self.cpu_ms()
+        self.page()
+        return self.cpu_ms() - before
 
 
 @contextmanager
-def exporter(program: Path, work: Path, lines: str):
-    config = work / "exporter.yaml"
-    config.write_text(f"backup:\n  interval: {INTERVAL}s\n  targets:\n{lines}")
-    port = free_port()
-    child = subprocess.Popen([str(program), "serve", "--role", "backup", "--config", str(config), "--state-dir",
-                              str(work / "state"), f"--web.listen-address=127.0.0.1:{port}"], stderr=subprocess.DEVNULL)
+def running(machine: Machine, shipped: limits.Limits, targets: list[str]) -> Iterator[Exporter]:
+    exporter = Exporter(machine, shipped, targets)
     try:
-        wait_until_ready(port)
-        yield child.pid, port
+        wait_until_ready(exporter.port)
+        yield exporter
     finally:
-        child.terminate()
-        child.wait(timeout=20)
+        exporter.child.terminate()
+        exporter.child.wait(timeout=20)
+        exporter.group.remove()
 
 
-def page(port: int) -> bytes:
-    return get(http.client.HTTPConnection("127.0.0.1", port, timeout=60))
+@dataclass
+class Run:
+    title: str
+    targets: int
+    series: int
+    tasks: int
+    files: int
+    peak_kib: int
+    idle_kib: int
+    start_ms: float
+    refresh_ms: float
+    scrape_ms: float
 
 
-def wait_until_read(port: int, count: int) -> float:
-    """Seconds until every target was read once."""
-    began = time.monotonic()
-    while True:
-        read = sum(line.startswith(b"gjallarhorn_source_last_success_timestamp_seconds{") and b'source="targets"' not in line
-                   for line in page(port).splitlines())
-        if read >= count:
-            return round(time.monotonic() - began, 1)
-        assert time.monotonic() - began < 600, f"only {read} of {count} targets were read"
-        time.sleep(0.5)
+def measure(machine: Machine, shipped: limits.Limits, title: str, targets: list[str], hanging: int = 0) -> Run:
+    """A start and a reload with scrapes, then readings with nothing new."""
+    with running(machine, shipped, machine.hanging(hanging) + targets) as exporter:
+        exporter.wait_until_read(len(targets))
+        start_ms = exporter.cpu_ms()
+        exporter.reload()
+        exporter.wait_until_read(len(targets), time.time())
+        time.sleep(INTERVAL / 2)
+        before = exporter.cpu_ms()
+        time.sleep(REFRESHES * INTERVAL)
+        refresh_ms, idle_kib = (exporter.cpu_ms() - before) / REFRESHES, exporter.kib("VmRSS")
+        scrape_ms, page = statistics.median(exporter.scrape_ms() for _ in range(SCRAPES)), exporter.page()
+        assert b"\nbackup_left_out_items{" not in page or b'what="deadlines"' not in page
+        run = Run(
+            f"{title}, {shipped.name}",
+            len(targets),
+            series(page),
+            exporter.group.most_tasks(),
+            exporter.most_files,
+            exporter.kib("VmHWM"),
+            idle_kib,
+            start_ms,
+            refresh_ms,
+            scrape_ms,
+        )
+    print(run, flush=True)
+    return run
 
 
-def refreshes(pid: int, seconds: int) -> dict[str, float]:
-    """CPU milliseconds to read all targets again, with nothing new in them."""
-    time.sleep(INTERVAL)
-    before = cpu_ns(pid)
-    time.sleep(seconds)
-    return {"refresh_ms": round((cpu_ns(pid) - before) / 1e6 / (seconds / INTERVAL), 1)}
+def without_threads(machine: Machine) -> str:
+    """Lets the kernel refuse every new thread, until every target says so."""
+    targets = machine.mixed(SIZES[0])
+    with running(machine, limits.of_unit(), targets) as exporter:
+        exporter.wait_until_read(len(targets))
+        exporter.group.limit_tasks(0)
+        end = time.monotonic() + 120
+        while exporter.page().count(b'state="waiting"') < len(targets):
+            assert time.monotonic() < end, "not all targets say that they wait"
+            time.sleep(0.5)
+        exporter.group.limit_tasks(limits.of_unit().tasks)
+        exporter.wait_until_read(len(targets), time.time())
+    return (
+        f"While the kernel refuses every new thread, the exporter answers, and all {len(targets)} targets have the state "
+        "`waiting`. Afterwards all are read again."
+    )
 
 
-def listed(work: Path) -> dict[str, float]:
-    """`restic snapshots` of every repository, one after the other, with a warm cache."""
-    cpu, peak, began = 0.0, 0, time.monotonic()
-    for number in range(REPOSITORIES):
-        argv = [*RESTIC, "--repo", str(work / f"restic-{number}"), "--no-lock", "snapshots", "--json"]
-        child = subprocess.Popen(argv, env=environment(work), stdout=subprocess.DEVNULL)
-        _, code, usage = os.wait4(child.pid, 0)
-        child.returncode = os.waitstatus_to_exitcode(code)
-        assert child.returncode == 0, argv
-        cpu, peak = cpu + usage.ru_utime + usage.ru_stime, max(peak, usage.ru_maxrss)
-    return {"refresh_ms": round(cpu * 1000, 1), "peak_kib": peak, "seconds": round(time.monotonic() - began, 1)}
+def beside_restic(machine: Machine) -> list[str]:
+    alone = limits.Limits("backup alone", "backup", limits.of_unit().mebibytes, limits.of_unit().tasks)
+    targets = [machine.restic("small", n) for n in range(30)] + [line for n in range(10) for line in (machine.dumps(n), machine.job(n))]
+    ours, one = measure(machine, alone, "50 targets", targets), measure(machine, alone, "one repository", targets[:1])
+    argv = [*RESTIC, "--repo", str(machine.work / "plain"), "--no-lock", "snapshots", "--json"]
+    usages = []
+    for _ in range(5):
+        _, code, usage = os.wait4(
+            os.posix_spawn(argv[0], argv, machine.environment, file_actions=[(os.POSIX_SPAWN_OPEN, 1, os.devnull, os.O_WRONLY, 0)]), 0
+        )
+        assert code == 0, argv
+        usages.append(usage)
+    peak, cpu = max(usage.ru_maxrss for usage in usages), statistics.median(usage.ru_utime + usage.ru_stime for usage in usages)
+    return [
+        "## Beside restic",
+        "",
+        "Only the role backup, with 30 of the small repositories, 10 folders and 10 jobs. Beside it Debian's restic 0.18 lists the "
+        "snapshots of such a repository with a warm cache, and only its own key. The child process that lists datasets is included.",
+        "",
+        "| | ours | restic | budget |",
+        "|---|---|---|---|",
+        f"| idle RSS | {ours.idle_kib:,} KiB | – | {verdict(ours.idle_kib, IDLE_KIB, '12 MiB')} |",
+        f"| idle RSS with one repository; restic's peak | {one.idle_kib:,} KiB | {peak:,} KiB | "
+        f"{verdict(one.idle_kib / peak, SHARE, '0.1 of it')} |",
+        f"| peak RSS, while a password is tested | {ours.peak_kib:,} KiB | {peak:,} KiB | {verdict(ours.peak_kib, KEY_KIB, '48 MiB')} |",
+        f"| CPU to read everything again; restic 30 times | {ours.refresh_ms:,.1f} ms | {30_000 * cpu:,.0f} ms | |",
+    ]
 
 
-def many_files(work: Path, program: Path) -> dict:
-    """A folder with a million files: links to one, which a file system in memory makes fast."""
-    dumps = work / "dumps"
-    dumps.mkdir()
-    (dumps / "0").write_text("dump")
-    for number in range(1, FILES):
-        os.link(dumps / "0", dumps / str(number))
-    with exporter(program, work, f"    many: {{files: {{newest-in: {dumps}}}}}\n") as (pid, port):
-        wait_until_read(port, 1)
-        lines = page(port).decode().splitlines()
-        said = [line for line in lines if line.startswith("backup_source_incomplete{")]
-        explain = subprocess.run([str(program), "explain", "backup", "--config", str(work / "exporter.yaml"), "--state-dir",
-                                  str(work / "state")], capture_output=True, text=True, check=False).stdout
-        reason = [line.strip() for line in explain.splitlines() if line.startswith("  not read")]
-        return {"peak_kib": status(pid, "VmHWM"), "cpu_ms": round(cpu_ns(pid) / 1e6), "said": [*said, *reason]}
+def many_files(machine: Machine) -> list[str]:
+    # Files in memory: a disk would be measured, and not the program.
+    with tempfile.TemporaryDirectory(dir="/dev/shm") as folder:
+        Path(folder, "0").write_text("dump")
+        for number in range(1, FILES):
+            os.link(f"{folder}/0", f"{folder}/{number}")
+        (machine.root / "srv/million").symlink_to(folder)
+        with running(machine, limits.of_chart(), ["many: {files: {newest-in: /srv/million}}"]) as exporter:
+            exporter.wait_until_read(1)
+            said = [f"    {line}" for line in exporter.page().decode().splitlines() if line.startswith("backup_source_incomplete{")]
+            return [
+                f"## A folder with {FILES:,} files",
+                "",
+                f"Read once in {exporter.cpu_ms():,.0f} ms of CPU time, the start of the program included, with a peak of "
+                f"{exporter.kib('VmHWM'):,} KiB. It is not read to its end, and says so:",
+                "",
+                *said,
+            ]
 
 
 def verdict(value: float, budget: float, words: str) -> str:
     return f"≤ {words}: {'met' if value <= budget else 'NOT MET'}"
 
 
-def report(options: argparse.Namespace, ours: dict, restic: dict, million: dict) -> str:
+def method(program: Path) -> list[str]:
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=TOP, capture_output=True, text=True).stdout.strip()
-    lines = [
-        "# The backup role beside restic", "",
-        f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}. "
-        f"{REPOSITORIES + FOLDERS + JOBS} targets: {REPOSITORIES} restic repositories with {SNAPSHOTS} snapshots each, {FOLDERS} "
-        f"folders with {SNAPSHOTS} dumps, {JOBS} jobs with {SNAPSHOTS // 2} runs; {ours['series']:,} series. Beside it Debian's "
-        f"restic 0.18 lists the snapshots of the same repositories, one process for each, with a warm cache. Restic chose at `init` how "
-        f"much memory a test of the password takes. Ours is {options.exporter.stat().st_size:,} bytes.", "",
-        "| | ours | restic | budget |", "|---|---|---|---|",
-        f"| idle RSS | {ours['idle_kib']:,} KiB | – | {verdict(ours['idle_kib'], IDLE_KIB, '12 MiB')} |",
-        f"| idle RSS with one repository; restic's peak | {ours['one_kib']:,} KiB | {restic['peak_kib']:,} KiB | "
-        f"{verdict(ours['one_kib'] / restic['peak_kib'], SHARE, '0.1 of it')} |",
-        f"| peak RSS, while a password is tested after the start | {ours['peak_kib']:,} KiB | {restic['peak_kib']:,} KiB | "
-        f"{verdict(ours['peak_kib'], PEAK_KIB, '48 MiB')} |",
-        f"| until all targets are read after a start | {ours['first_s']} s | – | |",
-        f"| CPU to read everything again, nothing new | {ours['refresh_ms']:,} ms | {restic['refresh_ms']:,} ms | |", "",
-        f"An exporter that calls restic for each repository is busy for {restic['seconds']:g} s at each refresh.", "",
-        f"## A folder with {FILES:,} files", "",
-        f"Read once in {million['cpu_ms']:,} ms of CPU time, the start of the program included, with a peak of "
-        f"{million['peak_kib']:,} KiB. It is not read to its end, and says so:", "",
-        *(f"    {line}" for line in million["said"])]
-    return "\n".join(lines) + "\n"
+    unit, chart = limits.of_unit(), limits.of_chart()
+    return [
+        "# The backup role",
+        "",
+        f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}. The static "
+        f"program has {program.stat().st_size:,} bytes.",
+        "",
+        "## Under the shipped limits",
+        "",
+        f"- The exporter runs in a control group of the kernel, not under systemd or Kubernetes. **unit**: the roles {unit.roles} with "
+        f"{unit.mebibytes} MiB and {unit.tasks} tasks. **chart**: the role {chart.roles} with {chart.mebibytes} MiB. Both have "
+        f"{limits.OPEN_FILES:,} open files and no swap.",
+        f"- Mixed targets are ten kinds in equal parts: restic with and without a password ({FEW} snapshots), folders ({FEW} dumps), "
+        "markers, jobs, ZFS, S3, kopia, Velero and CronJobs. The last five, the pools and the node are recordings.",
+        f"- A large repository has {MANY:,} snapshots, made by `restic rewrite` from one. Each repository has a key that takes 32 MiB.",
+        "- Each run starts without a state, reads all targets, is reloaded with a changed configuration and reads all again. Meanwhile "
+        f"it is scraped twice a second. Then it reads everything every {INTERVAL} s: a refresh. A scrape is the median of {SCRAPES}.",
+        "- Memory is the RSS of the exporter and its children's own memory. Tasks are the kernel's peak. Files are counted at scrapes.",
+        "",
+    ]
+
+
+def table(runs: list[Run]) -> list[str]:
+    def row(run: Run) -> str:
+        counts = (run.series, run.tasks, run.files, run.peak_kib, run.idle_kib)
+        cells = [*(f"{count:,}" for count in counts), f"{run.start_ms:,.0f}", f"{run.refresh_ms:,.0f}", f"{run.scrape_ms:.1f}"]
+        return f"| {run.title} | {' | '.join(cells)} |"
+
+    over = "; ".join(run.title for run in runs if run.peak_kib > PEAK_KIB)
+    return [
+        "| | series | tasks | open files | peak KiB | idle KiB | CPU ms: first reading | refresh | scrape |",
+        "|---" * 9 + "|",
+        *map(row, runs),
+        "",
+        f"The exporter ended in no run. Peak ≤ 64 MB ({PEAK_KIB:,} KiB): " + (f"NOT MET by {over}. Met by the others." if over else "met."),
+        "",
+    ]
+
+
+def growth(runs: list[Run]) -> list[str]:
+    def row(less: Run, more: Run) -> str:
+        added = more.targets - less.targets
+        return (
+            f"| {less.targets} to {more.targets} | {(more.idle_kib - less.idle_kib) / added:.1f} | "
+            f"{(more.refresh_ms - less.refresh_ms) / added:.2f} | {(more.scrape_ms - less.scrape_ms) / added:.3f} |"
+        )
+
+    return [
+        "What each further mixed target costs. Growth is linear if the rows are alike.",
+        "",
+        "| targets | idle KiB | CPU ms: refresh | scrape |",
+        "|---" * 4 + "|",
+        *map(row, runs, runs[1:]),
+        "",
+    ]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--exporter", type=Path, default=TOP / "dist/x86_64-unknown-linux-musl/gjallarhorn-exporter")
+    program, unit, chart = parser.parse_args().exporter, limits.of_unit(), limits.of_chart()
+    lines = method(program)
+    with tempfile.TemporaryDirectory() as folder:
+        machine = Machine(Path(folder), program)
+        mixed, large = machine.mixed(SIZES[-1]), [machine.restic("many", n) for n in range(LARGE)]
+        sizes = [measure(machine, unit, f"{count} mixed", mixed[:count]) for count in SIZES]
+        runs = [
+            *sizes,
+            measure(machine, chart, f"{len(mixed)} mixed", mixed),
+            *(measure(machine, shipped, f"{LARGE} large", large) for shipped in (unit, chart)),
+            measure(machine, unit, f"{len(mixed)} mixed, {LARGE} large, {HANGING} on a silent server", mixed + large, HANGING),
+            measure(machine, unit, f"{MOST_TARGETS:,} mixed (the limit)", machine.mixed(MOST_TARGETS)),
+        ]
+        lines += [*table(runs), *growth(sizes), without_threads(machine), "", *beside_restic(machine), "", *many_files(machine)]
+    result, text = HERE / "results" / "backup.md", "\n".join(lines) + "\n"
+    result.write_text(f"{text}\n{BY_HAND}{result.read_text().partition(BY_HAND)[2]}")
+    print(text)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ for each poll, as in `microk8s status`.
     benches/quorum.py [--exporter FILE] [--seconds 120]
 
 The cluster has three nodes in network namespaces (tests/rig/dqlite) and no writes. Both programs poll a voter that is not the leader,
-one after the other. Its CPU time is read from /proc/PID/task/*/schedstat, without the time that it needs for heartbeats, which is
+one after the other. Its CPU time is that of all its threads, without the time that it needs for heartbeats, which is
 measured before. The leader needs more CPU time for itself, and not evenly, so it is measured alternately with and without polls. The
 result is written between two marks in benches/results/quorum.md and printed.
 """

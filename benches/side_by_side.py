@@ -4,7 +4,7 @@
     benches/side_by_side.py [--exporter FILE] [--root FOLDER] [--rounds 3] [--scrapes 1000]
 
 Each round starts the programs again, one after the other, and measures the resident memory before and after the scrapes, and the CPU
-time of all threads and children during the scrapes on one connection (from /proc/PID/task/*/schedstat, in nanoseconds). The result
+time of all threads and children during the scrapes on one connection. The result
 is the median of the rounds and the ratio to node_exporter. It is written to benches/results/exporter.md and printed. On a busy
 machine only the ratios are reliable.
 """

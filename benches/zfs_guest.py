@@ -5,7 +5,7 @@
 
 node_exporter runs only its zfs collector, the exporter only the role zfs. Both run in the guest at the same time. They are scraped in
 alternating rounds on open connections, as plain text and compressed like by Prometheus, then for minutes with one scrape every 15 s.
-The CPU time is that of all threads (/proc/PID/task/*/schedstat), and of the exporter's child. The guest is emulated with one processor
+The CPU time is that of all threads, and of the exporter's child. The guest is emulated with one processor
 whose clock counts instructions, 2 ns each. So a time is a number of instructions, including those of the kernel, and other load on
 the machine has no effect. With another --accel the times are real, and only the ratios are reliable. The result is written to
 benches/results/zfs-guest.md, above the line that says so, and printed.

@@ -2,6 +2,7 @@
 
 Used here and, copied there, in the virtual machine. Standard library only.
 """
+import ctypes
 import http.client
 import re
 import time
@@ -38,8 +39,10 @@ def family(pid: int) -> list[int]:
 
 
 def own_ns(pid: int) -> int:
-    """CPU time of all threads of one process, in nanoseconds."""
-    return sum(int((task / "schedstat").read_text().split()[0]) for task in Path(f"/proc/{pid}/task").iterdir())
+    """CPU time of all threads of one process, also of those that have ended, in nanoseconds."""
+    clock = ctypes.c_int()
+    assert ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) == 0, pid
+    return time.clock_gettime_ns(clock.value)
 
 
 def cpu_ns(pid: int) -> int:
