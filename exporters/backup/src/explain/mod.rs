@@ -44,7 +44,7 @@ enum Condition {
 impl Condition {
     fn of(state: &TargetState, is_unreadable: bool, is_away: bool, now: Timestamp) -> Condition {
         let of_item = |(name, record): (&str, &Record)| {
-            let item = state.items.get(name);
+            let item = state.items.get(name).map(Box::as_ref);
             let is = |check: fn(&ItemState) -> bool| item.is_some_and(check);
             let late = utc(now).as_second().saturating_sub(record.deadline);
             let conditions = [
@@ -193,7 +193,7 @@ impl<'r> Row<'r> {
         let mut records: Vec<_> = state.watched().collect();
         records.sort_by_key(|(_, record)| record.deadline);
         for (name, record) in records {
-            item::watched(name, record, state.items.get(name), now, out);
+            item::watched(name, record, state.items.get(name).map(Box::as_ref), now, out);
         }
         for (name, record, why) in state.ended() {
             item::ended(name, record, why, now, out);

@@ -24,8 +24,8 @@ const LISTED: i64 = 30 * 86_400;
 pub(crate) struct TargetState {
     /// By item, also of those that have ended; kept over a restart.
     pub(crate) records: BTreeMap<String, Record>,
-    /// What the last reading showed of the items that are watched.
-    pub(crate) items: BTreeMap<String, ItemState>,
+    /// What the last reading showed of the items that are watched. Boxed, because a map of one item has room for eleven.
+    pub(crate) items: BTreeMap<String, Box<ItemState>>,
     pub(crate) unreadable: Option<u64>,
     pub(crate) stale_locks: Option<u64>,
     pub(crate) free_bytes: Option<u64>,
@@ -105,7 +105,7 @@ impl TargetState {
         }
         for (name, item) in items {
             let record = self.records.entry(name.clone()).or_insert_with(|| Record::new(now));
-            self.items.insert(name, ItemState::read(item, record, &reading, plan, now));
+            self.items.insert(name, Box::new(ItemState::read(item, record, &reading, plan, now)));
         }
         self.records.retain(|name, _| self.items.contains_key(name) || !reading.replaced.contains(name));
         self.miss(&reading, now);
