@@ -18,6 +18,7 @@ use crate::explain;
 pub use crate::families::TABLE;
 use crate::pings::Pings;
 use crate::role::{Backup, MOST_TARGETS, TARGETS};
+pub use crate::source::zfs::check::missing_originals;
 
 /// What the role monitors.
 pub const ABOUT: &str = "Whether every backup was made when it was due, and holds what it usually does.";

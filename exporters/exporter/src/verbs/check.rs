@@ -31,6 +31,12 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
     for candidate in candidates {
         well &= candidate.found.is_ok() || !candidate.runs();
         let _ = writeln!(text, "{}", discover::line(&candidate));
+        if candidate.kind.name == gjallarhorn_role_backup::role::NAME {
+            for mistake in gjallarhorn_role_backup::exporter::missing_originals(&settings.backup, &paths.root) {
+                well = false;
+                let _ = writeln!(text, "  {mistake}");
+            }
+        }
     }
     let _ = writeln!(text, "state: {}", state_folder(&paths.state));
     print(&text)?;

@@ -76,10 +76,12 @@ fn the_disk_comes_and_goes(odin: &ExporterGuest, midnight: f64) -> Result<()> {
     odin.guest.shell(TERMINATE).map(drop)
 }
 
-/// The labels of the items that have lost backups.
+/// The labels of the items that have lost backups, sorted.
 fn lost(page: &Page) -> Vec<&str> {
     let counts = page.text.lines().filter_map(|line| line.strip_prefix("backup_lost_total")?.rsplit_once(' '));
-    counts.filter(|(_, count)| *count != "0").map(|(labels, _)| labels).collect()
+    let mut lost = Vec::from_iter(counts.filter(|(_, count)| *count != "0").map(|(labels, _)| labels));
+    lost.sort_unstable();
+    lost
 }
 
 fn children_come_and_go(guest: &Guest) -> Result<()> {

@@ -10,7 +10,7 @@ use gjallarhorn_zfs::source::machine::Machine;
 use crate::source::Paths;
 
 /// The verb with which the program runs the child process of the role.
-const CHILD_VERB: &str = "backup-child";
+pub(super) const CHILD_VERB: &str = "backup-child";
 
 /// There is one for all targets: if it hangs in the kernel, others would hang in the same place. A role that is built anew for a
 /// changed configuration goes on with the child of the old one.

@@ -5,12 +5,13 @@
 //! - [`replica`]: which snapshots of a copy came from the original.
 //! - [`tree`], [`mounts`], [`data`], [`survey`]: which datasets there are, where they are mounted, whether something is in them, and
 //!   which are copies. The list of all datasets and `discover` use them too.
-//! - [`child`]: the child process that asks the kernel, shared by all.
+//! - [`child`]: the child process that asks the kernel, shared by all. [`check`]: what the verb `check` asks it.
 
 use serde::Deserialize;
 
 use super::{Open, Paths, Source};
 
+pub(crate) mod check;
 pub(crate) mod child;
 pub(crate) mod data;
 mod dataset;

@@ -11,7 +11,7 @@ use super::data::{Counts, is_scratch};
 use super::dataset::{Dataset, Found};
 use super::mounts::Mounts;
 use super::tree::{self, Tree};
-use super::{Config, Name};
+use super::{Config, Name, check};
 use crate::model::content::{Content, Held, Storage};
 use crate::model::{Backup, Gone, Item, Reading, Schedule};
 use crate::parse::snapshot_name::Series;
@@ -190,8 +190,7 @@ impl Round<'_> {
         let mut reading = Reading { gone: Gone::Removed { except: self.lost }, ..self.reading };
         if let Some(original) = self.config.replica_of.as_ref().filter(|_| self.originals.is_empty()) {
             // Not `absent`: that is the state of a disk that is away, which is no fault.
-            let why = "does not exist; import its pool, or correct `replica-of` and the job that sends it";
-            reading.leave_out(FailureKind::Malformed, format!("the original {} {why}", original.0));
+            reading.leave_out(FailureKind::Malformed, check::is_missing(original));
         }
         if reading.items.values().all(|item| item.is_extra) {
             // Somebody relies on snapshots of this dataset, and nothing makes any.
