@@ -53,6 +53,10 @@ inhibit_rules:
   - source_matchers: [alertname="NodeSwapOn"]
     target_matchers: [alertname="NodeSwapWillReturn"]
     equal: [instance]
+  # The optional rule checks the same on every host.
+  - source_matchers: [alertname="NodeMemoryCgroupOff"]
+    target_matchers: [alertname="NodeNotConform"]
+    equal: [instance, check]
   # Without a quorum nothing else about the cluster is known. A datastore that accepts no writes matters more than who is down.
   - source_matchers: [alertname="QuorumLost"]
     target_matchers:

@@ -62,6 +62,31 @@ groups:
       alert_group: gjallarhorn-node
       alertname: NodeHostnameMismatch
       severity: warning
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_join(
+        node_conformity_ok{check="cgroup_memory"} == 0
+        and on (job, instance) (node_conformity_info{node!=""} or node_conformity_ok{check="swap_off"}),
+        "alert_id", "/", "job", "instance"
+      ), "alert_state", "fault", "", "")
+      # Without the fault, an alert ends only if data shows health.
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="NodeMemoryCgroupOff",severity="warning"}
+        and on (job, instance) (
+          node_conformity_ok{check="cgroup_memory"} == 1
+        ),
+        "alert_state", "healthy", "", ""
+      )
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="NodeMemoryCgroupOff",severity="warning"}
+        and on (job, instance) node_conformity_info
+        unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1,
+        "alert_state", "removed", "", ""
+      )
+    labels:
+      alert_group: gjallarhorn-node
+      alertname: NodeMemoryCgroupOff
+      severity: warning
   - record: gjallarhorn:alert:lasted
     expr: |-
       # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
@@ -168,4 +193,22 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ stripPort $labels.instance }}: hostname alert cleared'
       runbook_url: /runbooks/NodeHostnameMismatch
-      summary: '{{ stripPort $labels.instance }}: {{- with query (printf `node_conformity_info{instance=%q}` $labels.instance) }}{{ with (first .).Labels }} {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{ .hostname }}" on the host. Rename one {{- else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance) }} hostname "{{ .hostname }}" becomes "{{ .etc_hostname }}" after a reboot. Fix /etc/hostname {{- else }} hostname "{{ .hostname }}" is not a valid Kubernetes node name. Rename the host{{ end -}} {{ end }}{{ else }} hostname and node name differ. Run gjallarhorn-exporter explain node{{ end }}'
+      summary: '{{ stripPort $labels.instance }}: {{- with query (printf `node_conformity_info{instance=%q}` $labels.instance) }}{{ with (first .).Labels }} {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{ .hostname }}" on the host. Rename the host {{- else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance) }} hostname "{{ .hostname }}" becomes "{{ .etc_hostname }}" after a reboot. Fix /etc/hostname {{- else }} hostname "{{ .hostname }}" is not a valid Kubernetes node name. Rename the host{{ end -}} {{ end }}{{ else }} hostname and node name differ. Run gjallarhorn-exporter explain node{{ end }}'
+  - alert: NodeMemoryCgroupOff
+    expr: |-
+      gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff",severity="warning"}
+      and gjallarhorn:alert:lasted{alertname="NodeMemoryCgroupOff",severity="warning"} >= 900
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
+      description: Without it the kubelet may not start, and one pod can use all the memory of the node.
+      evidence: |-
+        {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="NodeMemoryCgroupOff",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="NodeMemoryCgroupOff",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="NodeMemoryCgroupOff",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} NodeMemoryCgroupOff/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+        {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node"}[3h]))` }}
+        interval {{ printf "%.0f" .Value }}{{ end }}
+      over: '{{ stripPort $labels.instance }}: memory cgroup alert cleared'
+      runbook_url: /runbooks/NodeMemoryCgroupOff
+      summary: '{{ stripPort $labels.instance }}: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory'

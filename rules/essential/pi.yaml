@@ -50,6 +50,10 @@ groups:
         max by (job, instance) (
           max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
           or rpi_throttle_active{condition=~"throttled|frequency_capped"}
+          or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
+            rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}
+            or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
+          )
         ) == 1,
         "alert_id", "/", "job", "instance"
       ), "alert_state", "fault", "", "")
@@ -63,6 +67,10 @@ groups:
         and on (job, instance) (
           rpi_throttle_active{condition=~"throttled|frequency_capped"}
           and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
+          # What the soft limit means is only known with the board's model and its temperature.
+          unless on (job, instance) (
+            rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+          )
         ),
         "alert_state", "clearing", "", ""
       )
@@ -71,6 +79,10 @@ groups:
         and on (job, instance) (
           rpi_throttle_active{condition=~"throttled|frequency_capped"}
           and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
+          # What the soft limit means is only known with the board's model and its temperature.
+          unless on (job, instance) (
+            rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+          )
         ),
         "alert_state", "healthy", "", ""
       )
@@ -224,7 +236,7 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ stripPort $labels.instance }}: CPU throttling alert cleared'
       runbook_url: /runbooks/PiThrottled
-      summary: '{{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}} {{ stripPort $labels.instance }}: CPU {{- with query (printf `min(min_over_time(rpi_clock_measured_hertz{instance=%q,clock="arm"}[5m])) / 1e9` $labels.instance) }} at {{ printf "%.1f" (first .).Value }} {{- range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance) }} of {{ printf "%.1f" .Value }}{{ end }} GHz {{- else }} throttled{{ end }} {{- with $hot }}, {{ printf "%.0f" (first .).Value }} °C{{ end -}} . {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning {{- else if and $hot (lt (first $hot).Value 70.0) }}Check its power supply {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents {{- else }}Add a fan or improve airflow{{ end }}'
+      summary: '{{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}} {{ stripPort $labels.instance }}: CPU {{- with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"} and on (job, instance) rpi_throttle_active == 1)[5m:5s]) or rpi_clock_measured_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance $labels.instance) }} at {{ printf "%.1f" (first .).Value }} {{- range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance) }} of {{ printf "%.1f" .Value }}{{ end }} GHz {{- else }} throttled{{ end }} {{- with $hot }}, {{ printf "%.0f" (first .).Value }} °C{{ end -}} . {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning {{- else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m]) == 1` $labels.instance)) }}Check its power supply {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents {{- else }}Add a fan or improve airflow{{ end }}'
   - alert: PiTooHot
     expr: |-
       gjallarhorn:alert:value{alertname="PiTooHot",severity="warning"}

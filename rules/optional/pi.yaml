@@ -83,7 +83,16 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
-        rpi_throttle_active{condition="soft_temperature_limit"} == 1,
+        rpi_throttle_active{condition="soft_temperature_limit"} == 1
+        unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
+        # Once the alert fires, this keeps it firing.
+        or on (job, instance) (
+          rpi_throttle_active{condition="soft_temperature_limit"} == 1
+        )
+        and on (job, instance) (
+          gjallarhorn:alert:open{alertname="PiSoftTempLimit",severity="info"}
+          and last_over_time(gjallarhorn:alert:lasted{alertname="PiSoftTempLimit",severity="info"}[1d]) >= 900
+        ),
         "alert_id", "/", "job", "instance"
       ), "alert_state", "fault", "", "")
       # Without the fault, an alert ends only if data shows health.
@@ -395,7 +404,7 @@ groups:
       severity: warning
     annotations:
       action: Clean the fan and vents, and check that the fan spins.
-      description: The fan of a Pi 5 runs at full speed from 75 °C, so it cannot cool any better than now.
+      description: A few degrees more, and the firmware slows the CPU down.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="PiHot",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="PiHot",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="PiHot",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} PiHot/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
         {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]))` }}

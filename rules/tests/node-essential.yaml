@@ -89,7 +89,7 @@ tests:
           - exp_labels: {severity: warning, job: e, instance: odrerir}
             exp_annotations:
               evidence: "fault 900 900 NodeHostnameMismatch/warning/e/odrerir\ninterval 15"
-              summary: 'odrerir: node is called "Odrerir" in the cluster and "odrerir" on the host. Rename one'
+              summary: 'odrerir: node is called "Odrerir" in the cluster and "odrerir" on the host. Rename the host'
               over: "odrerir: hostname alert cleared"
               <<: &names
                 action: >-
@@ -117,3 +117,26 @@ tests:
               summary: "pi-4: hostname and node name differ. Run gjallarhorn-exporter explain node"
               over: "pi-4: hostname alert cleared"
               <<: *names
+
+  - name: the memory cgroup is off on a Kubernetes node, and on another Pi
+    interval: 1m
+    input_series:
+      - {series: 'node_conformity_ok{job="e",instance="pi-2",check="cgroup_memory"}', values: 0x20 1x20}
+      - {series: 'node_conformity_ok{job="e",instance="pi-2",check="swap_off"}', values: 1x40}
+      - {series: 'node_conformity_ok{job="e",instance="pi-ui",check="cgroup_memory"}', values: 0x40}
+      - {series: 'node_conformity_info{job="e",instance="pi-ui",hostname="pi-ui"}', values: 1x40}
+    alert_rule_test:
+      - {alertname: NodeMemoryCgroupOff, eval_time: 14m, exp_alerts: []}
+      - alertname: NodeMemoryCgroupOff
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: e, instance: pi-2, check: cgroup_memory}
+            exp_annotations:
+              evidence: "fault 900 900 NodeMemoryCgroupOff/warning/e/pi-2\ninterval 15"
+              summary: "pi-2: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory"
+              over: "pi-2: memory cgroup alert cleared"
+              action: >-
+                Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
+              description: Without it the kubelet may not start, and one pod can use all the memory of the node.
+              runbook_url: /runbooks/NodeMemoryCgroupOff
+      - {alertname: NodeMemoryCgroupOff, eval_time: 22m, exp_alerts: []}

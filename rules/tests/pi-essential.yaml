@@ -78,7 +78,7 @@ tests:
       - series: rpi_throttle_active{job="gjallarhorn-exporter",instance="odrerir",condition="frequency_capped"}
         values: 0x75
       - series: rpi_throttle_active{job="gjallarhorn-exporter",instance="odrerir",condition="soft_temperature_limit"}
-        values: 1x75
+        values: 0x75
       - series: rpi_clock_measured_hertz{job="gjallarhorn-exporter",instance="odrerir",clock="arm"}
         values: 2400000000x1 1000000000 2400003072x72
       - series: rpi_clock_max_hertz{job="gjallarhorn-exporter",instance="odrerir",clock="arm"}
@@ -136,6 +136,34 @@ tests:
         exp_alerts:
           - exp_labels: *odrerir
             exp_annotations: {evidence: "fault 480 480 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: CPU throttled, 52 °C. Check its power supply", <<: *throttled}
+
+  - name: the soft limit alone is heat on a Pi 4 or 5, and by design on a 3B+
+    interval: 15s
+    input_series:
+      - {series: 'rpi_board_info{job="gjallarhorn-exporter",instance="odrerir",soc="bcm2711"}', values: 1x90}
+      - {series: 'rpi_throttle_active{job="gjallarhorn-exporter",instance="odrerir",condition="throttled"}', values: 0x90}
+      - {series: 'rpi_throttle_active{job="gjallarhorn-exporter",instance="odrerir",condition="soft_temperature_limit"}', values: 0x3 1x20 0x65}
+      - {series: 'rpi_temperature_celsius{job="gjallarhorn-exporter",instance="odrerir",sensor="soc"}', values: 60x3 83.4x20 60x65}
+      - {series: 'rpi_clock_measured_hertz{job="gjallarhorn-exporter",instance="odrerir",clock="arm"}', values: 600000000x3 1530000000x86}
+      - {series: 'rpi_clock_max_hertz{job="gjallarhorn-exporter",instance="odrerir",clock="arm"}', values: 1800000000x90}
+      - {series: 'rpi_board_info{job="e",instance="pi-5",soc="bcm2712"}', values: 1x90}
+      - {series: 'rpi_throttle_active{job="e",instance="pi-5",condition="soft_temperature_limit"}', values: 0x30 1x59}
+      - {series: 'rpi_temperature_celsius{job="e",instance="pi-5",sensor="soc"}', values: 79x90}
+      - {series: 'rpi_throttle_active{job="e",instance="unknown",condition="soft_temperature_limit"}', values: 0x30 1x59}
+      - {series: 'rpi_temperature_celsius{job="e",instance="unknown",sensor="soc"}', values: 82x90}
+      - {series: 'rpi_board_info{job="e",instance="pi-3",soc="bcm2837"}', values: 1x90}
+      - {series: 'rpi_throttle_active{job="e",instance="pi-3",condition="soft_temperature_limit"}', values: 1x90}
+      - {series: 'rpi_temperature_celsius{job="e",instance="pi-3",sensor="soc"}', values: 71x90}
+    alert_rule_test:
+      - alertname: PiThrottled
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: *odrerir
+            exp_annotations: {evidence: "fault 180 180 PiThrottled/warning/gjallarhorn-exporter/odrerir\ninterval 15", summary: "odrerir: CPU at 1.5 of 1.8 GHz, 83 °C. Add a fan or improve airflow", <<: *throttled}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="PiThrottled",alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: '{instance="pi-5"}', value: 1}, {labels: '{instance="unknown"}', value: 1}]
 
   - name: too hot is one degree below the limit, 84 where none is told, 80 where the firmware cannot be asked
     interval: 15s

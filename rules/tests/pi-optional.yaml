@@ -108,7 +108,7 @@ tests:
               summary: "odrerir: CPU at 77 °C for 10 min, throttles from 80 °C. Check fan and dust"
               over: "odrerir: warm CPU alert cleared"
               action: "Clean the fan and vents, and check that the fan spins."
-              description: "The fan of a Pi 5 runs at full speed from 75 °C, so it cannot cool any better than now."
+              description: "A few degrees more, and the firmware slows the CPU down."
               runbook_url: /runbooks/PiHot
       - {alertname: PiHot, eval_time: 40m, exp_alerts: []}
 
@@ -119,6 +119,8 @@ tests:
         values: 1x30 0x10
       - series: rpi_throttle_active{job="gjallarhorn-exporter",instance="pi-2",condition="throttled"}
         values: 1x40
+      - {series: 'rpi_throttle_active{job="e",instance="pi-4",condition="soft_temperature_limit"}', values: 1x40}
+      - {series: 'rpi_board_info{job="e",instance="pi-4",soc="bcm2711"}', values: 1x40}
     alert_rule_test:
       - {alertname: PiSoftTempLimit, eval_time: 14m, exp_alerts: []}
       - alertname: PiSoftTempLimit

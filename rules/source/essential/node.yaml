@@ -50,7 +50,7 @@ groups:
           summary: >-
             {{ stripPort $labels.instance }}:
             {{- with query (printf `node_conformity_info{instance=%q}` $labels.instance) }}{{ with (first .).Labels }}
-            {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{ .hostname }}" on the host. Rename one
+            {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{ .hostname }}" on the host. Rename the host
             {{- else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance) }} hostname "{{ .hostname }}" becomes "{{ .etc_hostname }}" after a reboot. Fix /etc/hostname
             {{- else }} hostname "{{ .hostname }}" is not a valid Kubernetes node name. Rename the host{{ end -}}
             {{ end }}{{ else }} hostname and node name differ. Run gjallarhorn-exporter explain node{{ end }}
@@ -62,3 +62,25 @@ groups:
           description: >-
             Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
           runbook_url: /runbooks/NodeHostnameMismatch
+
+      - alert: NodeMemoryCgroupOff
+        # Raspberry Pi OS has it off by default. Only a Kubernetes node has a name as a node, or a check of its swap.
+        for: 15m
+        expr: |-
+          node_conformity_ok{check="cgroup_memory"} == 0
+          and on (job, instance) (node_conformity_info{node!=""} or node_conformity_ok{check="swap_off"})
+        identity: [job, instance]
+        healthy: node_conformity_ok{check="cgroup_memory"} == 1
+        removed: ${check_ignored}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: memory cgroup is off, Kubernetes cannot limit memory. Add cgroup_enable=memory
+          over: >-
+            {{ stripPort $labels.instance }}: memory cgroup alert cleared
+          action: >-
+            Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
+          description: >-
+            Without it the kubelet may not start, and one pod can use all the memory of the node.
+          runbook_url: /runbooks/NodeMemoryCgroupOff

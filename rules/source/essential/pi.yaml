@@ -11,6 +11,12 @@ groups:
     terms:
       temperature: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
       throttled: rpi_throttle_active{condition=~"throttled|frequency_capped"}
+      soft_limit: rpi_throttle_active{condition="soft_temperature_limit"}
+      # Where the soft limit means overheating. A 3B+ or 3A+ reaches it by design, at 70 °C at the latest. Newer boards have it at 80 °C,
+      # and often set no other bit while they slow down.
+      overheats: |-
+        rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}
+        or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
       # One degree below the limit at which the firmware throttles as far as it can (85 °C unless it says otherwise).
       too_hot: |-
         min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
@@ -51,31 +57,38 @@ groups:
 
       - alert: PiThrottled
         # The firmware throttles on and off every few seconds, so "within the last 90 s" is what has to last: a single blip does not fire.
-        # If scrapes are further apart, the last one counts.
+        # If scrapes are further apart, the last one counts. The clock is the lowest while a bit was set: an idle board is slow too.
         for: 2m
         clears_after: 5m
         expr: |-
           max by (job, instance) (
             max_over_time(${throttled}[90s])
             or ${throttled}
+            or (max_over_time(${soft_limit}[90s]) or ${soft_limit}) and on (job, instance) (
+              ${overheats}
+            )
           ) == 1
         identity: [job, instance]
         healthy: |-
           ${throttled}
           and on (job, instance) ${throttled} offset 2m
+          # What the soft limit means is only known with the board's model and its temperature.
+          unless on (job, instance) (
+            ${soft_limit} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) ${temperature})
+          )
         labels:
           severity: warning
         annotations:
           summary: >-
             {{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
             {{ stripPort $labels.instance }}: CPU
-            {{- with query (printf `min(min_over_time(rpi_clock_measured_hertz{instance=%q,clock="arm"}[5m])) / 1e9` $labels.instance) }} at {{ printf "%.1f" (first .).Value }}
+            {{- with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"} and on (job, instance) rpi_throttle_active == 1)[5m:5s]) or rpi_clock_measured_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance $labels.instance) }} at {{ printf "%.1f" (first .).Value }}
             {{- range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance) }} of {{ printf "%.1f" .Value }}{{ end }} GHz
             {{- else }} throttled{{ end }}
             {{- with $hot }}, {{ printf "%.0f" (first .).Value }} °C{{ end -}}
             .
             {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
-            {{- else if and $hot (lt (first $hot).Value 70.0) }}Check its power supply
+            {{- else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m]) == 1` $labels.instance)) }}Check its power supply
             {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents
             {{- else }}Add a fan or improve airflow{{ end }}
           over: >-

@@ -73,13 +73,17 @@ groups:
           action: >-
             Clean the fan and vents, and check that the fan spins.
           description: >-
-            The fan of a Pi 5 runs at full speed from 75 °C, so it cannot cool any better than now.
+            A few degrees more, and the firmware slows the CPU down.
           runbook_url: /runbooks/PiHot
 
       # For owners of a 3B+ or 3A+ whose speed matters. These models slow down by design.
       - alert: PiSoftTempLimit
         for: 15m
-        expr: rpi_throttle_active{condition="soft_temperature_limit"} == 1
+        # On other boards, and from 80 °C, it is PiThrottled.
+        expr: |-
+          rpi_throttle_active{condition="soft_temperature_limit"} == 1
+          unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or ${temperature} >= 80)
+        while: rpi_throttle_active{condition="soft_temperature_limit"} == 1
         identity: [job, instance]
         healthy: rpi_throttle_active{condition="soft_temperature_limit"}
         labels:

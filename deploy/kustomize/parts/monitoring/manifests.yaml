@@ -2486,6 +2486,31 @@ spec:
           severity: warning
         record: gjallarhorn:alert:observed
       - expr: |-
+          label_replace(label_join(
+            node_conformity_ok{check="cgroup_memory"} == 0
+            and on (job, instance) (node_conformity_info{node!=""} or node_conformity_ok{check="swap_off"}),
+            "alert_id", "/", "job", "instance"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeMemoryCgroupOff",severity="warning"}
+            and on (job, instance) (
+              node_conformity_ok{check="cgroup_memory"} == 1
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeMemoryCgroupOff",severity="warning"}
+            and on (job, instance) node_conformity_info
+            unless on (job, instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-node
+          alertname: NodeMemoryCgroupOff
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
           # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
           last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-node"}[1d]) + (
             time() - gjallarhorn:alert:open{alert_group="gjallarhorn-node"}
@@ -2601,7 +2626,7 @@ spec:
           summary: '{{ stripPort $labels.instance }}: {{- with query (printf `node_conformity_info{instance=%q}`
             $labels.instance) }}{{ with (first .).Labels }} {{- if query (printf `node_conformity_ok{instance=%q,check="hostname_node"}
             == 0` $labels.instance) }} node is called "{{ .node }}" in the cluster and "{{
-            .hostname }}" on the host. Rename one {{- else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}
+            .hostname }}" on the host. Rename the host {{- else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"}
             == 0` $labels.instance) }} hostname "{{ .hostname }}" becomes "{{ .etc_hostname
             }}" after a reboot. Fix /etc/hostname {{- else }} hostname "{{ .hostname }}"
             is not a valid Kubernetes node name. Rename the host{{ end -}} {{ end }}{{ else
@@ -2610,6 +2635,27 @@ spec:
         expr: |-
           gjallarhorn:alert:value{alertname="NodeHostnameMismatch",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="NodeHostnameMismatch",severity="warning"} >= 900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeMemoryCgroupOff
+        annotations:
+          action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line
+            in `/boot/firmware/cmdline.txt`, then reboot.
+          description: Without it the kubelet may not start, and one pod can use all the
+            memory of the node.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="NodeMemoryCgroupOff",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="NodeMemoryCgroupOff",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="NodeMemoryCgroupOff",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} NodeMemoryCgroupOff/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          over: '{{ stripPort $labels.instance }}: memory cgroup alert cleared'
+          runbook_url: /runbooks/NodeMemoryCgroupOff
+          summary: '{{ stripPort $labels.instance }}: memory cgroup is off, Kubernetes cannot
+            limit memory. Add cgroup_enable=memory'
+        expr: |-
+          gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="NodeMemoryCgroupOff",severity="warning"} >= 900
         labels:
           alert_group: ""
           alert_id: ""
@@ -2673,6 +2719,10 @@ spec:
             max by (job, instance) (
               max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
               or rpi_throttle_active{condition=~"throttled|frequency_capped"}
+              or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
+                rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}
+                or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
+              )
             ) == 1,
             "alert_id", "/", "job", "instance"
           ), "alert_state", "fault", "", "")
@@ -2686,6 +2736,10 @@ spec:
             and on (job, instance) (
               rpi_throttle_active{condition=~"throttled|frequency_capped"}
               and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
+              # What the soft limit means is only known with the board's model and its temperature.
+              unless on (job, instance) (
+                rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+              )
             ),
             "alert_state", "clearing", "", ""
           )
@@ -2694,6 +2748,10 @@ spec:
             and on (job, instance) (
               rpi_throttle_active{condition=~"throttled|frequency_capped"}
               and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
+              # What the soft limit means is only known with the board's model and its temperature.
+              unless on (job, instance) (
+                rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+              )
             ),
             "alert_state", "healthy", "", ""
           )
@@ -2849,15 +2907,18 @@ spec:
           runbook_url: /runbooks/PiThrottled
           summary: '{{ $hot := query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})`
             $labels.instance) -}} {{ stripPort $labels.instance }}: CPU {{- with query (printf
-            `min(min_over_time(rpi_clock_measured_hertz{instance=%q,clock="arm"}[5m])) /
-            1e9` $labels.instance) }} at {{ printf "%.1f" (first .).Value }} {{- range query
-            (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance)
-            }} of {{ printf "%.1f" .Value }}{{ end }} GHz {{- else }} throttled{{ end }}
-            {{- with $hot }}, {{ printf "%.0f" (first .).Value }} °C{{ end -}} . {{ if query
-            (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
-            {{- else if and $hot (lt (first $hot).Value 70.0) }}Check its power supply {{-
-            else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)
-            }}Clean the fan and vents {{- else }}Add a fan or improve airflow{{ end }}'
+            `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"} and on
+            (job, instance) rpi_throttle_active == 1)[5m:5s]) or rpi_clock_measured_hertz{instance=%q,clock="arm"})
+            / 1e9` $labels.instance $labels.instance) }} at {{ printf "%.1f" (first .).Value
+            }} {{- range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"})
+            / 1e9` $labels.instance) }} of {{ printf "%.1f" .Value }}{{ end }} GHz {{- else
+            }} throttled{{ end }} {{- with $hot }}, {{ printf "%.0f" (first .).Value }}
+            °C{{ end -}} . {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance)
+            }}Fan is not spinning {{- else if and $hot (lt (first $hot).Value 70.0) (query
+            (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m])
+            == 1` $labels.instance)) }}Check its power supply {{- else if query (printf
+            `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and
+            vents {{- else }}Add a fan or improve airflow{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="PiThrottled",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="PiThrottled",severity="warning"} >= 120
