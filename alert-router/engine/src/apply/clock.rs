@@ -134,7 +134,7 @@ impl State {
         shift(&mut self.started_at);
         for sender in self.senders.values_mut() {
             shift(&mut sender.last_webhook_at);
-            sender.watchdogs.iter_mut().for_each(shift);
+            sender.watchdogs.iter_mut().chain(&mut sender.without_rules_since).for_each(shift);
             sender.heartbeats.iter_mut().for_each(|heartbeat| heartbeat.shift(by_ms));
         }
         self.maintenance.values_mut().for_each(shift);

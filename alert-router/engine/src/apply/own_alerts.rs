@@ -1,5 +1,5 @@
-//! Alerts about the router's own state: silent senders, unreadable webhooks, stopped targets, a full table of groups. They are
-//! processed like the alerts of a webhook.
+//! Alerts about the router's own state: silent senders, missing rules, unreadable webhooks, stopped targets, a full table of
+//! groups. They are processed like the alerts of a webhook.
 
 use super::Context;
 use super::webhook::ReceivedWebhook;
@@ -7,6 +7,7 @@ use crate::decision::DecisionKind;
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
 use crate::state::causes::SILENT;
+use crate::state::heartbeat::LONG_ENOUGH;
 use crate::state::{OWN_SOURCE, SenderState, State};
 use crate::text::{day_and_time, duration};
 use crate::time::Timestamp;
@@ -69,6 +70,22 @@ fn sender_silent(sender: &str, since: Timestamp, at: Timestamp) -> OwnAlert<'sta
         action: "Check that Prometheus and Alertmanager run, and that they reach the router".to_owned(),
         resolved: format!("alerts from {sender} arrive again"),
         description: None,
+    }
+}
+
+fn rules_missing(sender: &str) -> OwnAlert<'static> {
+    OwnAlert {
+        name: "RulesMissing",
+        severity: Severity::Warning,
+        about: format!("rules/{sender}"),
+        summary: format!("{sender}: Gjallarhorn's alert rules are not loaded, nothing is watched. Check their labels"),
+        action: "Give the rules and monitors the label that `kubectl get prometheus -A -o yaml` shows below `ruleSelector`. In the \
+                 chart that is `monitoring.labels`"
+            .to_owned(),
+        resolved: format!("{sender}: Gjallarhorn's alert rules are loaded"),
+        description: Some(
+            "Prometheus sends only the Watchdog alert of another project. Without the operator, check `rule_files` in prometheus.yml.",
+        ),
     }
 }
 
@@ -183,6 +200,26 @@ impl State {
             context.log.record(DecisionKind::SenderBack, format!("webhooks of {name} arrive again"));
             self.receive_own_alert(context, &sender_silent(name, context.at, context.at), Status::Resolved);
             self.trust_sender(context, name);
+        }
+    }
+
+    /// After a Watchdog alert: reports that only those of other projects have arrived for a while, or that this is over.
+    pub(super) fn check_rules(&mut self, context: &mut Context<'_>, name: &str, watchdogs: &[&Alert]) {
+        // That of earlier releases has no evidence.
+        let is_ours =
+            |alert: &&Alert| alert.annotations.get("runbook_url").is_some_and(|url| url.contains("/runbooks/Watchdog"));
+        let are_loaded = watchdogs.iter().any(is_ours) || self.heartbeats(context, name).show_rules();
+        let Some(sender) = self.senders.get_mut(name) else { return };
+        let mut alert = rules_missing(name);
+        if !are_loaded && context.policy.expect_rules.iter().any(|expected| expected == name) {
+            if context.at.since(*sender.without_rules_since.get_or_insert(context.at)) >= LONG_ENOUGH {
+                self.receive_own_alert(context, &alert, Status::Firing);
+            }
+        } else if sender.without_rules_since.take().is_some() {
+            if !are_loaded {
+                alert.resolved = format!("{name}: Gjallarhorn's alert rules are no longer expected");
+            }
+            self.receive_own_alert(context, &alert, Status::Resolved);
         }
     }
 

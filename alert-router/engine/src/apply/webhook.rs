@@ -48,6 +48,7 @@ impl State {
         }
         if watchdogs.iter().any(|alert| alert.status == Status::Firing) {
             self.record_watchdog(context, received.source);
+            self.check_rules(context, received.source, &watchdogs);
         }
         self.end_silence(context, received.source);
         self.record_receiver(received);

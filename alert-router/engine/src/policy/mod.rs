@@ -50,6 +50,8 @@ pub struct Policy {
     pub forget_after: Duration,
     /// How long a sender may send no webhook, by name.
     pub silent_after: BTreeMap<String, Duration>,
+    /// The senders whose Watchdog alert must be that of this project's rules.
+    pub expect_rules: Vec<String>,
     /// How long the Watchdog alert may be missing once a sender has sent one; `None` for three times its usual interval, and at
     /// least ten minutes.
     pub watchdog_after: Option<Duration>,
@@ -139,6 +141,7 @@ impl Default for Policy {
             give_up_after: Duration::from_secs(24 * HOUR),
             forget_after: Duration::from_secs(120 * HOUR),
             silent_after: BTreeMap::new(),
+            expect_rules: Vec::new(),
             watchdog_after: None,
             runbooks_url: None,
             action_links: None,

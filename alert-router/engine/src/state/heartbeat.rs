@@ -86,6 +86,11 @@ impl Heartbeats {
         self.all.iter().any(|(heartbeat, _)| heartbeat.covers(alert))
     }
 
+    /// Whether that of this project's rules still arrives.
+    pub(crate) fn show_rules(&self) -> bool {
+        self.all.iter().any(|(heartbeat, runs)| *runs && heartbeat.evaluated.is_some())
+    }
+
     /// Those of the Prometheus of an alert that still arrive. Only this project's shows a short restart, so it is preferred.
     pub(crate) fn running<'a>(&'a self, alert: &'a TrackedAlert) -> impl Iterator<Item = &'a Heartbeat> {
         let covering = || self.all.iter().filter(|(heartbeat, runs)| *runs && heartbeat.covers(alert));

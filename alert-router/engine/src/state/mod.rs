@@ -73,6 +73,9 @@ pub(crate) struct SenderState {
     pub(crate) watchdogs: Vec<Timestamp>,
     /// There is an alert about its silence.
     pub(crate) silent: bool,
+    /// Since when only Watchdog alerts of other projects arrive, although this project's is expected.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) without_rules_since: Option<Timestamp>,
     /// Its receivers that send to this router.
     #[serde(default)]
     pub(crate) receivers: Vec<String>,

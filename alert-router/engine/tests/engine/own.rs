@@ -157,3 +157,53 @@ fn an_answer_to_nothing_changes_nothing() {
     world.apply(&Event::Interrupted { attempt: notification.attempt });
     assert!(world.engine.checkpoint() == before && world.decided(DecisionKind::Ignored) == 3);
 }
+
+/// Minutes pass, each with the Watchdog alert of kube-prometheus-stack, and perhaps with that of this project.
+fn run_stack(world: &mut World, minutes: u32, has_rules: bool) {
+    for _ in 0..minutes {
+        let mut own = alert("Watchdog", "info", "own", 0);
+        own.annotations = labels(&[("evidence", &format!("running {} 100 Watchdog", world.wait(60).now.secs()))]);
+        let watchdogs = [alert("Watchdog", "none", "x", 0), own];
+        world.receive(hook("w", &watchdogs[..if has_rules { 2 } else { 1 }]));
+    }
+}
+
+#[test]
+fn a_heartbeat_without_our_rules_is_told_once_and_their_return_too() {
+    let mut world = World::new(gjallarhorn_engine::Policy { expect_rules: vec!["am".to_owned()], ..policy() });
+    // The rules are installed a little later than the router, and then deleted.
+    for (minutes, has_rules) in [(14, false), (60, true), (20, false)] {
+        run_stack(&mut world, minutes, has_rules);
+        assert_eq!(world.deliver_all(&discord()), []);
+    }
+    run_stack(&mut world, 5, false);
+    let told = world.deliver_next(&discord());
+    assert_eq!(
+        world.line(&told),
+        "🟠 am: Gjallarhorn's alert rules are not loaded, nothing is watched. Check their labels"
+    );
+    run_stack(&mut world, 60, false);
+    assert_eq!(world.deliver_all(&discord()), []);
+    run_stack(&mut world, 2, true);
+    let edit = world.deliver_next(&discord());
+    assert!(world.line(&edit).starts_with("✅ am: Gjallarhorn's alert rules are loaded"), "{}", world.line(&edit));
+}
+
+#[test]
+fn our_rules_are_not_expected_of_every_sender() {
+    let mut world = World::new(policy());
+    run_stack(&mut world, 60, false);
+    assert_eq!(world.deliver_all(&discord()), []);
+}
+
+#[test]
+fn the_rules_of_an_earlier_release_count_as_ours() {
+    let mut world = World::new(gjallarhorn_engine::Policy { expect_rules: vec!["am".to_owned()], ..policy() });
+    let mut old = alert("Watchdog", "info", "own", 0);
+    old.annotations = labels(&[("runbook_url", "/runbooks/Watchdog")]);
+    for _ in 0..30 {
+        run_stack(&mut world, 1, false);
+        world.receive(hook("old", std::slice::from_ref(&old)));
+    }
+    assert_eq!(world.deliver_all(&discord()), []);
+}

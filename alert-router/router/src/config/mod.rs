@@ -166,6 +166,12 @@ pub fn policy(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
         give_up_after: timing.give_up_after.get(),
         forget_after: timing.forget_after.get(),
         silent_after: senders(config),
+        expect_rules: config
+            .senders
+            .iter()
+            .filter(|(_, sender)| sender.expect_rules)
+            .map(|(name, _)| name.clone())
+            .collect(),
         watchdog_after: timing.watchdog_after.map(|span| span.get()),
         runbooks_url: config
             .external_url

@@ -191,6 +191,8 @@ pub struct Sender {
     /// Alert when no webhook arrived for this time. It must be longer than the sender's `repeat_interval`, unless a Watchdog
     /// alert is sent more often.
     pub silent_after: Option<Span<60, { 7 * DAY }>>,
+    /// Alert when it sends only the Watchdog alert of another project, so that this project's rules are not loaded.
+    pub expect_rules: bool,
 }
 
 /// A node of the route tree; as in Alertmanager, the first child that matches takes the alert.
