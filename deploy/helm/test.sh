@@ -1,6 +1,7 @@
 #!/bin/bash
 # test.sh: check the Helm chart. For each file in ci/, the manifests must fit the schemas of Kubernetes 1.31 to 1.35 and of the
-# Prometheus operator, and the programs must accept their configuration. Needs the programs in target/debug.
+# Prometheus operator, also in the addon of MicroK8s 1.32, and the programs must accept their configuration. Needs the programs in
+# target/debug.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
 chart=deploy/helm/gjallarhorn
@@ -32,6 +33,7 @@ check() { # VALUES
   helm lint --quiet --strict --values "$1" "$chart"
   helm template gjallarhorn "$chart" --namespace gjallarhorn --values "$1" >"$manifests"
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35 <"$manifests"
+  "$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32 <"$manifests"
   for component in exporter quorum backup; do
     configuration "$manifests" "$component" exporter.yaml
     NODE_NAME=odin target/debug/gjallarhorn-exporter check --config "$work/exporter.yaml" --state-dir "$work" --root "$work" >"$work/out" 2>&1 ||
@@ -54,6 +56,11 @@ router() { helm template "$chart" --show-only templates/router.yaml "$@"; }
 [[ $(router --set router.login=false) == *'login: false'* ]] || fail "the login cannot be turned off"
 [[ $(router --set router.login=null; router --set image.tag=0.1.0) != *login:* ]] || fail "values or an image of 0.1.0 get a login"
 [[ $(router) == "$(router)" ]] || fail "each render differs, so GitOps would restart the router"
+[[ $(router) == *'expect_rules: true'* ]] || fail "a Prometheus that does not select the rules is not reported"
+[[ $(router --set monitoring.enabled=false) != *expect_rules* ]] || fail "rules are expected that the chart does not install"
+quorum=$(helm template "$chart" --show-only templates/quorum.yaml)
+[[ $quorum == *'/host/snap, readOnly: true, mountPropagation: HostToContainer'* ]] || fail "the pod does not see a refreshed snap"
+[[ $quorum == *'name: hidden, mountPath: /host/var/snap/microk8s/common,'* ]] || fail "the pod sees the volumes of other pods"
 images=$(helm template "$chart" | grep ' image: '; helm template "$chart" --set image.registry=ghcr.io/gjallarhorn | grep ' image: ')
 ! grep -v ' image: localhost/' <<<"$images" || fail "an image is pulled from a registry that nobody named"
 [[ $(helm template "$chart" --set router.config.external_url=http://pi.lan) == *'"http://pi.lan/runbooks/'* ]] ||

@@ -52,8 +52,11 @@ for part in "$work"/*/; do
   diff -u "$here/parts/$(basename "$part")/manifests.yaml" "$part/manifests.yaml" || fail "$here is out of date. Run: $here/render.sh"
 done
 check_web
-for overlay in microk8s without-operator pis house; do
+for overlay in microk8s microk8s-addon without-operator pis house; do
   say "== $here/$overlay"
   "$tools/kubectl" kustomize "$here/$overlay" >"$work/manifests.yaml"
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35 <"$work/manifests.yaml"
+  "$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32 <"$work/manifests.yaml"
 done
+[ "$("$tools/kubectl" kustomize "$here/microk8s-addon" | grep '^    release: ' | sort -u)" = '    release: kube-prom-stack' ] ||
+  fail "the addon of MicroK8s does not select all of $here/microk8s-addon"

@@ -19,7 +19,8 @@ exporter:
   # user nobody, without capabilities and with a read-only file system. With `false`, a pool has only its state, and a Raspberry Pi only
   # its temperature and the under-voltage alarm.
   privileged: true
-  # The group of /dev/vcio_gencmd on the host: video on Debian and Ubuntu.
+  # The group of the firmware's device on a Raspberry Pi: video on Debian and Ubuntu. If only root may open it, the host needs a rule
+  # of udev: docs/kubernetes.md in the sources
   deviceGroup: 44
   nodeSelector: {kubernetes.io/os: linux}
   tolerations: [{operator: Exists}]
@@ -93,6 +94,9 @@ monitoring:
   enabled: true
   # Labels that the operator selects by. kube-prometheus-stack expects the name of its Helm release.
   labels: {release: kube-prometheus-stack}
+  # Replace this default by the release that the cluster's only Prometheus selects, such as that of the addon of MicroK8s. Helm must be
+  # allowed to list Prometheus objects in all namespaces. `helm template` and Argo CD cannot do this.
+  detect: true
   interval: 15s
   rules:
     enabled: true
@@ -105,6 +109,8 @@ monitoring:
   dashboards:
     enabled: true
     labels: {grafana_dashboard: "1"}
+    # For a Grafana that reads dashboards only in its own namespace. By default that of the release, or the addon's if it is detected.
+    namespace: ""
 
 networkPolicy:
   enabled: true

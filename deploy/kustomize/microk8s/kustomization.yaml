@@ -1,4 +1,4 @@
-# A MicroK8s cluster with the Prometheus operator (the add-on `observability`, or kube-prometheus-stack).
+# A MicroK8s cluster with kube-prometheus-stack, as a Helm release of that name. For the addon `observability`: ../microk8s-addon.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gjallarhorn

@@ -4,8 +4,9 @@
     definitions.py FOLDER
 
 FOLDER/crds gets the kinds that deploy/ uses, made from the JSON schemas of the CRDs catalog (MIT). FOLDER/backups gets those of
-Velero and of CSI snapshots (Apache-2.0). They are downloaded, unless GJALLARHORN_CRDS names a folder with a copy in schemas/,
-velero/ and snapshots/.
+Velero and of CSI snapshots (Apache-2.0), FOLDER/addon those of the addon `observability` of MicroK8s 1.32, which is
+kube-prometheus-stack 45.5.0 (Apache-2.0). They are downloaded, unless GJALLARHORN_CRDS names a folder with a copy in schemas/,
+velero/, snapshots/ and addon/.
 """
 
 import json
@@ -18,6 +19,7 @@ GITHUB = "https://raw.githubusercontent.com"
 CATALOG = f"{GITHUB}/datreeio/CRDs-catalog/7b1e26ef9deea49293714d204c1a2270aab1178f"
 VELERO = f"{GITHUB}/vmware-tanzu/velero/d30d389b56068eebd675d9953492183cb7b58a78/config/crd"
 SNAPSHOTS = f"{GITHUB}/kubernetes-csi/external-snapshotter/afb2f0d85e00e40cda621549d56fda11ccd3558b/client/config/crd"
+ADDON = f"{GITHUB}/prometheus-community/helm-charts/825206018fb8f70de57a714bb7155928c4cea42f/charts/kube-prometheus-stack/crds"
 
 # Group, version, kind, plural and scope.
 KINDS = [
@@ -82,6 +84,9 @@ def main(folder: Path) -> None:
     for plural in ["volumesnapshotclasses", "volumesnapshotcontents", "volumesnapshots"]:
         name = f"snapshot.storage.k8s.io_{plural}.yaml"
         (backups / name).write_bytes(fetch(SNAPSHOTS, "snapshots", name))
+    (folder / "addon").mkdir(exist_ok=True)
+    for name in ["crd-podmonitors.yaml", "crd-prometheuses.yaml", "crd-prometheusrules.yaml"]:
+        (folder / "addon" / name).write_bytes(fetch(ADDON, "addon", name))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 #!/bin/bash
 # manifests.sh: print a folder in the cache with what the checks of deploy/ need: helm, kubectl, python/bin/python with the module
-# kubernetes_validate, and the definitions of other projects' kinds in crds/ and backups/ (definitions.py says where they come from).
+# kubernetes_validate, and the definitions of other projects' kinds in crds/, addon/ and backups/ (see definitions.py).
 # shellcheck source=tests/rig/peers/cache.sh
 . "$(dirname "${BASH_SOURCE[0]}")/cache.sh"
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)

@@ -15,6 +15,7 @@ kubectl wait --for condition=established --timeout=60s crd --all
 /// Each example of values gets a namespace of its own.
 const CHART: &str = r#"
 for values in "$checkout"/deploy/helm/gjallarhorn/ci/*.yaml; do
+  [[ $values != */addon-* ]] || continue
   namespace=$(basename "$values" -values.yaml)
   kubectl create namespace "$namespace"
   "$tools/helm" template "$namespace" "$checkout/deploy/helm/gjallarhorn" --namespace "$namespace" --values "$values" 2>/dev/null |
@@ -41,5 +42,53 @@ fn a_real_api_server_accepts_the_chart_and_the_home_cluster() -> Result<()> {
     for last in ["helmrelease.helm.toolkit.fluxcd.io/gjallarhorn ", "cronjob.batch/"] {
         ensure!(applied.contains(last), "{last} was not applied:\n{applied}");
     }
+    Ok(())
+}
+
+/// What the addon `observability` of MicroK8s 1.32 installs, as far as it selects: kube-prometheus-stack 45.5.0 as the release
+/// `kube-prom-stack`. `installed` lists the objects that its Prometheus and its Grafana take, and those that they should.
+const ADDON: &str = r#"
+tools=$("$checkout/tests/rig/peers/manifests.sh")
+kubectl apply --server-side -f "$tools/addon" >&2
+kubectl wait --for condition=established --timeout=60s crd --all >&2
+stack() { # NAMESPACE RELEASE
+  kubectl create namespace "$1" >&2
+  selector="{matchLabels: {release: $2}}"
+  echo "{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {name: $2}, spec: {ruleSelector: $selector,
+    podMonitorSelector: $selector, ruleNamespaceSelector: {}, podMonitorNamespaceSelector: {}}}" | kubectl apply -n "$1" -f - >&2
+}
+count() { kubectl get -o name "$@" | wc -l; }
+installed() { # NAME
+  echo "$1" "$(count podmonitors,prometheusrules -A -l release=kube-prom-stack)" "$(count podmonitors,prometheusrules -A)" \
+    "$(count configmaps -n observability -l grafana_dashboard=1)" "$(count configmaps -A -l grafana_dashboard=1)" counted
+}
+chart() { "$tools/helm" upgrade --install gjallarhorn "$checkout/deploy/helm/gjallarhorn" -n gjallarhorn --set discordSecret=discord >&2; }
+stack observability kube-prom-stack
+kubectl create namespace gjallarhorn >&2
+kubectl apply --server-side -k "$checkout/deploy/kustomize/microk8s-addon" >&2
+installed overlay
+kubectl delete -k "$checkout/deploy/kustomize/microk8s-addon" --wait=false >&2
+chart
+installed chart
+stack monitoring kube-prometheus-stack
+chart
+installed both
+"#;
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn the_addon_of_microk8s_accepts_and_selects_the_chart_and_its_overlay() -> Result<()> {
+    let server = ApiServer::start()?;
+    let said = server.shell(&format!("checkout='{}'\n{ADDON}", checkout().display()))?;
+    let counts = |name: &str| {
+        let line = said.lines().find_map(|line| line.strip_prefix(name)?.strip_suffix(" counted")).unwrap_or_default();
+        line.split_whitespace().filter_map(|count| count.parse().ok()).collect::<Vec<usize>>()
+    };
+    ensure!(matches!(counts("overlay")[..], [taken, all, 0, 0] if taken == all && all > 9), "{said}");
+    let is_whole = |taken, all| taken == all && all > 0;
+    ensure!(matches!(counts("chart")[..], [a, b, c, d] if is_whole(a, b) && is_whole(c, d)), "{said}");
+    // A Prometheus that has selected the chart so far keeps it.
+    ensure!(matches!(counts("both")[..], [0, rules, 0, dashboards] if rules > 0 && dashboards > 0), "{said}");
+    ensure!(!said.contains("unknown field"), "{said}");
     Ok(())
 }

@@ -81,3 +81,22 @@ affinity: {{- toYaml . | nindent 2 }}
   secret: {secretName: {{ . }}, defaultMode: 0440}
 {{- end }}
 {{- end }}
+
+{{/*
+The `labels` of rules and monitors, and the `namespace` of dashboards. If the label `release` is the default and the cluster's only
+Prometheus selects another one, that is used. The Grafana of MicroK8s' addon reads dashboards only in its own namespace.
+*/}}
+{{- define "gjallarhorn.stack" -}}
+{{- $monitoring := .Values.monitoring }}
+{{- $labels := deepCopy (default dict $monitoring.labels) }}
+{{- $namespace := $monitoring.dashboards.namespace }}
+{{- if and $monitoring.detect (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/Prometheus") }}
+{{- $all := (lookup "monitoring.coreos.com/v1" "Prometheus" "" "").items | default list }}
+{{- if eq (len $all) 1 }}
+{{- $release := dig "spec" "ruleSelector" "matchLabels" "release" "" (first $all) }}
+{{- if and $release (eq (toString $labels.release) "kube-prometheus-stack") }}{{ $_ := set $labels "release" $release }}{{ end }}
+{{- if eq $release "kube-prom-stack" }}{{ $namespace = default (first $all).metadata.namespace $namespace }}{{ end }}
+{{- end }}
+{{- end }}
+{{- toYaml (dict "labels" $labels "namespace" $namespace) }}
+{{- end }}

@@ -1,5 +1,6 @@
 {{- $monitoring := .Values.monitoring }}
 {{- if $monitoring.enabled }}
+{{- $stack := include "gjallarhorn.stack" . | fromYaml }}
 {{- /* `instance` is the first word on the phone, and the rules find the programs by `job`. */}}
 {{- range $component, $instance := dict "exporter" "node" "quorum" "node" "backup" "cluster" "router" "node" }}
 {{- if (index $.Values $component).enabled }}
@@ -9,7 +10,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ include "gjallarhorn.name" $scope }}
-  labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $monitoring.labels | toYaml | nindent 4 }}
+  labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $stack.labels | toYaml | nindent 4 }}
 spec:
   selector:
     matchLabels: {{- include "gjallarhorn.selector" $scope | nindent 6 }}
@@ -48,7 +49,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ include "gjallarhorn.name" $scope }}-{{ dir $path | base | trimSuffix "rules" }}{{ base $path | trimSuffix ".yaml" }}
-  labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $monitoring.labels | toYaml | nindent 4 }}
+  labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $stack.labels | toYaml | nindent 4 }}
 spec:
   groups:
     {{- range ($.Files.Get $path | fromYaml).groups }}
@@ -71,6 +72,9 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "gjallarhorn.name" (dict "root" $ "component" "dashboard") }}-{{ base $path | trimSuffix ".json" | trimPrefix "gjallarhorn-" }}
+  {{- with $stack.namespace }}
+  namespace: {{ . }}
+  {{- end }}
   labels: {{- merge (include "gjallarhorn.labels" (dict "root" $ "component" "dashboard") | fromYaml) $monitoring.dashboards.labels | toYaml | nindent 4 }}
 data:
   {{ base $path }}: |

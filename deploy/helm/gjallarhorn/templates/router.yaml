@@ -15,6 +15,12 @@
 {{- if and (kindIs "bool" .login) (ne (toString $.Values.image.tag) "0.1.0") }}
 {{- $_ := set $defaults "login" .login }}
 {{- end }}
+{{- /* If the operator does not select the rules, its own Watchdog alert still arrives. An image with another tag may not know the key. */}}
+{{- with $.Values.monitoring }}
+{{- if and .enabled .rules.enabled (not (has "Watchdog" .rules.disabled)) (not $.Values.image.tag) }}
+{{- $_ := set $defaults "senders" (dict "alertmanager" (dict "expect_rules" true)) }}
+{{- end }}
+{{- end }}
 {{- /* Quiet hours in UTC would hold back warnings by day in much of the world. */}}
 {{- if not .timeZone }}
 {{- $_ := set $defaults "timing" (dict "quiet_hours" "off") }}

@@ -83,10 +83,11 @@ spec:
             - {name: state, mountPath: /var/lib/gjallarhorn}
             - {name: proc, mountPath: /host/proc, readOnly: true}
             - {name: sys, mountPath: /host/sys, readOnly: true}
-            - {name: snap, mountPath: /host/snap, readOnly: true}
+            # A refresh of the snap mounts its new revision while the pod runs.
+            - {name: snap, mountPath: /host/snap, readOnly: true, mountPropagation: HostToContainer}
             - {name: microk8s, mountPath: /host/var/snap/microk8s, readOnly: true}
-            # Hides the sockets of containerd.
-            - {name: hidden, mountPath: /host/var/snap/microk8s/common/run}
+            # Hides the sockets of containerd, and the images, volumes and tokens of all pods.
+            - {name: hidden, mountPath: /host/var/snap/microk8s/common, readOnly: true}
       volumes:
         - {name: config, configMap: {name: gjallarhorn-quorum}}
         - {name: state, emptyDir: {}}

@@ -16,6 +16,9 @@ data:
     listen:
     - :19193
     login: true
+    senders:
+      alertmanager:
+        expect_rules: true
     timing:
       quiet_hours: "off"
 ---
@@ -60,7 +63,7 @@ spec:
         app.kubernetes.io/component: router
         app.kubernetes.io/version: "0.2.0"
       annotations:
-        checksum/config: e37e0905e30434fc84a77dcd5da8ce1e1cbf951ad34f1982168d105183008fec
+        checksum/config: 46025e9366dd666d34b4ad745038737699269e251d1d253cebd922f6b689fdf5
     spec:
       enableServiceLinks: false
       automountServiceAccountToken: false

@@ -82,7 +82,7 @@ const CASES: &[Case] = &[
         ..case("quorum", "the user root", "quorum")
     },
     Case {
-        pod: "{containers: [{name: quorum, volumeMounts: [{$patch: delete, mountPath: /host/var/snap/microk8s}, {$patch: delete, mountPath: /host/var/snap/microk8s/common/run}]}]}",
+        pod: "{containers: [{name: quorum, volumeMounts: [{$patch: delete, mountPath: /host/var/snap/microk8s}, {$patch: delete, mountPath: /host/var/snap/microk8s/common}]}]}",
         says: "find /host/var/snap",
         ..case("quorum", "the mount of `/var/snap/microk8s`", "quorum")
     },
