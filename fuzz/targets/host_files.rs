@@ -15,8 +15,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let _ = (rpi_swap::mechanism(&settings), zram::devices(&settings, zram::memory(text), None));
     let _ = (kubelet::hostname_override(text), stat::boot_time(text), shell::variable(text, "ENABLED"));
     let _ = (cgroups::memory_of_controllers(text), cgroups::memory_of_table(text), names::problem(text));
-    let _ = (unit::of_path(text), unit::to_path(text));
+    let _ = (unit::of_path(text), unit::to_path(text), kubelet::joined_name(text));
     if let Ok(hash) = machine_id::short_hash(text) {
-        assert!(!text.contains(&hash), "the hash must not contain the id");
+        assert!(text.starts_with("hash ") || !text.contains(&hash), "the hash must not contain the id");
     }
 });

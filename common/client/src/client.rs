@@ -180,7 +180,7 @@ impl Shared {
 }
 
 /// The error of a connection that broke after the client had begun to send the request.
-fn broken(error: &hyper::Error) -> Error {
+pub(crate) fn broken(error: &hyper::Error) -> Error {
     let kind = if error.is_parse() { ErrorKind::Malformed } else { ErrorKind::Reset };
     Error::new(kind, Stage::Exchange, innermost(error))
 }

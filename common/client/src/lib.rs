@@ -24,6 +24,7 @@ mod client;
 mod connect;
 mod error;
 mod message;
+mod probe;
 mod proxy;
 mod tls;
 mod trust;
@@ -36,6 +37,7 @@ pub use crate::blocking::Blocking;
 pub use crate::client::{Client, Settings};
 pub use crate::error::{Delivery, Error, ErrorKind, Stage};
 pub use crate::message::{Request, Response};
+pub use crate::probe::{Probed, probe};
 pub use crate::proxy::Proxies;
 pub use crate::tls::{Identity, Tls, TlsStream};
 

@@ -1,6 +1,6 @@
 //! The TLS configuration and the handshake.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::{fmt, io};
 
 use rustls::ClientConfig;
@@ -55,6 +55,11 @@ impl Tls {
         let mut config = config(trusted, settings.identity.as_ref())?;
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
         Ok(Tls(Arc::new(config)))
+    }
+
+    /// For one connection, whose certificate is put into `seen`.
+    pub(crate) fn accepting_any(seen: Arc<OnceLock<Vec<u8>>>) -> Result<Tls, Error> {
+        Ok(Tls(Arc::new(config(Trusted::Probe(seen), None)?)))
     }
 
     /// Encrypts a connection to `host`. The caller sets the deadline.

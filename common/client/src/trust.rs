@@ -56,6 +56,8 @@ pub(crate) enum Trusted {
     Only(CertificateDer<'static>),
     /// All.
     Any,
+    /// Every one, whose certificate is kept here. Only for [`crate::probe`].
+    Probe(Arc<OnceLock<Vec<u8>>>),
 }
 
 impl Trusted {
@@ -81,7 +83,8 @@ impl Trusted {
     }
 }
 
-/// Accepts what is trusted. That the server has the key of its certificate is always checked.
+/// Accepts what is trusted. That the server has the key of its certificate is checked, except for a probe: devices have
+/// certificates of X.509 version 1 and short keys.
 #[derive(Debug)]
 pub(crate) struct Verifier {
     pub(crate) trusted: Trusted,
@@ -102,6 +105,10 @@ impl ServerCertVerifier for Verifier {
             Trusted::Any => return Ok(ServerCertVerified::assertion()),
             Trusted::Only(known) if known == certificate => return Ok(ServerCertVerified::assertion()),
             Trusted::Only(_) => return Err(CertificateError::ApplicationVerificationFailure.into()),
+            Trusted::Probe(seen) => {
+                seen.get_or_init(|| certificate.to_vec());
+                return Ok(ServerCertVerified::assertion());
+            }
         };
         let own = || extra.iter().chain(SYSTEM.get().into_iter().flat_map(|system| &system.certificates));
         let mut roots = RootCertStore::from_iter(TLS_SERVER_ROOTS.iter().cloned());
@@ -128,6 +135,9 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        if matches!(self.trusted, Trusted::Probe(_)) {
+            return Ok(HandshakeSignatureValid::assertion());
+        }
         verify_tls12_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
     }
 
@@ -137,6 +147,9 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, rustls::Error> {
+        if matches!(self.trusted, Trusted::Probe(_)) {
+            return Ok(HandshakeSignatureValid::assertion());
+        }
         verify_tls13_signature(message, certificate, signature, &self.provider.signature_verification_algorithms)
     }
 

@@ -12,6 +12,9 @@ use crate::mounts;
 
 #[cfg(test)]
 mod tests;
+mod trace;
+
+use trace::{Trace, Use};
 
 /// The maximum number of entries in a folder.
 const ENTRIES_LIMIT: usize = 10_000;
@@ -25,6 +28,7 @@ const MOUNTS_LIMIT: usize = 4 * 1024 * 1024;
 pub struct Root {
     folder: PathBuf,
     is_own: bool,
+    trace: Option<Trace>,
 }
 
 /// The kind of entry at a path. A link is not followed.
@@ -44,7 +48,7 @@ impl Root {
     /// The machine below `folder`.
     #[must_use]
     pub fn new(folder: &Path) -> Root {
-        Root { folder: folder.to_owned(), is_own: folder == Path::new("/") }
+        Root { folder: folder.to_owned(), is_own: folder == Path::new("/"), trace: None }
     }
 
     /// The same root, treated as the root of this process. For tests.
@@ -64,6 +68,7 @@ impl Root {
     /// # Errors
     /// As [`bounded::read`].
     pub fn read(&self, path: &str, limit: usize) -> Result<Vec<u8>, Failure> {
+        self.used(path, Use::Read);
         bounded::read(&self.resolve(path)?, limit)
     }
 
@@ -72,6 +77,7 @@ impl Root {
     /// # Errors
     /// As [`bounded::read_text`].
     pub fn text(&self, path: &str, limit: usize) -> Result<String, Failure> {
+        self.used(path, Use::Read);
         bounded::read_text(&self.resolve(path)?, limit)
     }
 
@@ -80,6 +86,7 @@ impl Root {
     /// # Errors
     /// As [`bounded::read_text`]; `refused` for anything but a regular file.
     pub fn text_of_file(&self, path: &str, limit: usize) -> Result<String, Failure> {
+        self.used(path, Use::Read);
         let place = self.resolve(path)?;
         match fs::metadata(&place) {
             Ok(found) if !found.is_file() => {
@@ -95,6 +102,7 @@ impl Root {
     /// # Errors
     /// As [`bounded::list`], except `absent`.
     pub fn list(&self, path: &str) -> Result<Vec<String>, Failure> {
+        self.used(path, Use::List);
         absent_is(Vec::new(), bounded::list(&self.resolve(path)?, ENTRIES_LIMIT))
     }
 
@@ -103,6 +111,7 @@ impl Root {
     /// # Errors
     /// `denied` if there is no permission for a folder in the path.
     pub fn entry(&self, path: &str) -> Result<Entry, Failure> {
+        self.used(path, Use::Look);
         let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
         let place = self.resolve(folder)?.join(name);
         let look = || match fs::symlink_metadata(&place)? {
@@ -118,6 +127,7 @@ impl Root {
     /// # Errors
     /// `refused` if there is a loop of links.
     pub fn end_of(&self, path: &str) -> Result<String, Failure> {
+        self.used(path, Use::Follow);
         let below = self.follow(path)?;
         Ok(format!("/{}", below.display()))
     }
@@ -156,6 +166,11 @@ impl Root {
     }
 
     fn follow(&self, path: &str) -> Result<PathBuf, Failure> {
+        self.follow_with(path, |_| {})
+    }
+
+    /// Follows the links of a path, and calls `visit` for each step.
+    fn follow_with(&self, path: &str, visit: impl Fn(&Path)) -> Result<PathBuf, Failure> {
         let mut rest = parts(Path::new(path));
         let mut at = PathBuf::new();
         let mut links = 0;
@@ -165,6 +180,7 @@ impl Root {
                 continue;
             }
             let next = at.join(&part);
+            visit(&next);
             // Errors are reported when the path is opened.
             let Ok(target) = fs::read_link(self.folder.join(&next)) else {
                 at = next;

@@ -71,6 +71,7 @@ pub mod health;
 pub mod http;
 pub mod log;
 pub mod program;
+pub mod recording;
 pub mod results;
 pub mod role;
 pub mod roles;

@@ -64,9 +64,12 @@ pub(crate) struct Options {
     /// File with TLS certificate and users, as other exporters have it [default: /etc/gjallarhorn/web.yaml, if it exists]
     #[arg(long = "web.config.file", value_name = "FILE", global = true)]
     pub(crate) web_config: Option<PathBuf>,
-    /// Folder with the /proc, /sys and /dev to read, such as those of the host in a container
+    /// Folder with the /proc, /sys and /dev to read, such as those of the host in a container, or an archive of `record`
     #[arg(long, value_name = "FOLDER", default_value = "/", global = true)]
     pub(crate) root: PathBuf,
+    /// Whether the root was an archive.
+    #[arg(skip)]
+    pub(crate) is_replay: bool,
     /// Folder for data that is kept over a restart [default: StateDirectory= of systemd, else /var/lib/gjallarhorn]
     #[arg(long, value_name = "FOLDER", global = true)]
     pub(crate) state_dir: Option<PathBuf>,
@@ -158,6 +161,15 @@ pub(crate) enum Verb {
     /// Says what this host has and what the service needs to read it, asks, and does it: a drop-in for the unit, backups in
     /// the configuration file, a restart. Prints the scrape job for Prometheus. Can be run again at any time.
     Setup(SetupFlags),
+    /// Record what the roles zfs, pi and node read, for a bug report
+    ///
+    /// Writes an archive that --root replays on any machine, and says what is in it. Passwords, keys, arguments of programs and the
+    /// machine-id are left out.
+    Record {
+        /// The archive to create
+        #[arg(value_name = "FILE", default_value = "gjallarhorn-recording.tar.gz")]
+        file: PathBuf,
+    },
     /// Run a backup job and record how it ended, for a backup that leaves no trace of its own
     Run(job::Job),
     /// Write the alert rules for Prometheus to a folder

@@ -4,6 +4,7 @@
 //! tests can use the list of roles.
 
 mod alerts;
+mod archive;
 mod assembly;
 mod catalog;
 mod cli;
@@ -36,6 +37,10 @@ pub fn main(arguments: &[OsString], state_directory: Option<&str>) -> ExitCode {
     {
         cli.options.roles.push(kind.name.to_owned());
     }
+    let _unpacked = match archive::replay(&mut cli.options) {
+        Ok(folder) => folder,
+        Err(error) => return verbs::print_error(&error),
+    };
     let paths = Paths::new(&cli.options.root, cli.options.state_dir.as_deref(), state_directory);
     verbs::run(cli, &paths)
 }

@@ -37,6 +37,8 @@ impl Candidate {
 pub(crate) fn candidates(options: &Options, settings: &Settings, paths: &Paths, seen: &SeenRoles) -> Vec<Candidate> {
     let named: Vec<&Kind> = options.roles.iter().filter_map(|name| registry::by_name(name)).collect();
     let kinds = ROLES.iter().filter(|kind| named.is_empty() || named.iter().any(|named| named.name == kind.name));
+    // Other roles would connect to the addresses that they find in a stranger's archive.
+    let kinds = kinds.filter(|kind| !options.is_replay || crate::archive::ROLES.contains(&kind.name));
     let candidate = |kind: &'static Kind| Candidate {
         kind,
         found: (kind.look)(settings, &paths.root),

@@ -7,6 +7,7 @@ pub(crate) mod explain;
 mod families;
 mod manual;
 mod once;
+mod record;
 mod run;
 mod running;
 mod safe_to_stop;
@@ -45,6 +46,7 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         Verb::Families { format } => families::run(&options, format),
         Verb::Explain { role } => explain::run(&options, paths, role.as_deref()),
         Verb::SafeToStop { node, wait } => safe_to_stop::run(&options, paths, &node, wait),
+        Verb::Record { file } => record::run(&options, paths, &file),
         Verb::Run(job) => run::run(&options, &job),
         Verb::Setup(flags) => setup::run(&options, paths, &flags),
         Verb::Rules(to) => to.write_rules().and_then(|text| print(&text)).map(|()| ExitCode::SUCCESS),
@@ -56,7 +58,7 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
 }
 
 /// Prints an error on one line and returns the exit code.
-fn print_error(error: &anyhow::Error) -> ExitCode {
+pub(crate) fn print_error(error: &anyhow::Error) -> ExitCode {
     let is_invalid = error.chain().any(|cause| cause.is::<gjallarhorn_service::config::ConfigError>());
     let _ = writeln!(io::stderr(), "gjallarhorn-exporter: {error:#}");
     ExitCode::from(if is_invalid { INVALID } else { FAILED })

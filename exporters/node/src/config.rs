@@ -12,7 +12,7 @@ use crate::labels::Check;
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// The name of this Kubernetes node, or `env:NAME` for an environment variable with the name. The default is taken from the
-    /// arguments of the kubelet of MicroK8s.
+    /// arguments or the certificate of the kubelet of MicroK8s.
     pub node_name: Option<String>,
     /// The expected size of a memory page. Without it, the size is not checked.
     pub page_size: Option<Size<4096, 1_048_576>>,

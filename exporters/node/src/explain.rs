@@ -13,7 +13,7 @@ use crate::parse::names;
 use crate::parse::swaps::Swaps;
 use crate::role::{Node as Role, Reading, Readings};
 use crate::source::facts::facts;
-use crate::source::names::{KUBELET, Node};
+use crate::source::names::{CERTIFICATE, KUBELET, Node};
 use crate::source::restorers::Finding;
 use crate::swap_causes::activated_by;
 
@@ -127,7 +127,9 @@ fn named(view: &Readings, now: Timestamp, out: &mut String) {
     let name = seen.node_name();
     value("node", &names.value.node, |node| node_words(node.as_ref(), name.as_deref()), out);
     value("machine-id", &names.value.machine_id, |hash| format!("{hash} (a hash of it)"), out);
-    if let Some(problem) = seen.host_name().and_then(names::problem) {
+    if let Some(problem) =
+        seen.host_name().filter(|_| !matches!(seen.node, Some(Node::Intended(_)))).and_then(names::problem)
+    {
         let _ = writeln!(out, "  problem     not a valid Kubernetes node name: {problem}");
     }
     if names.value.node.as_ref().is_err_and(|failure| failure.kind == FailureKind::Denied) {
@@ -141,6 +143,8 @@ fn node_words(node: Option<&Node>, name: Option<&str>) -> String {
         None => "this host does not look like a Kubernetes node".into(),
         Some(Node::Configured(_)) => format!("{name} (from the configuration)"),
         Some(Node::Overridden(_)) => format!("{name} (from /{KUBELET})"),
+        Some(Node::Joined(_)) => format!("{name} (the name that it joined with, from /{CERTIFICATE})"),
+        Some(Node::Intended(_)) => format!("{name} (from the configuration and from /{KUBELET})"),
         Some(Node::Hostname) => format!("{name} (the kubelet uses the hostname in lowercase)"),
     }
 }

@@ -7,6 +7,7 @@
 //! - [`source`] reads the files, [`parse`] parses them.
 //! - [`swap_causes`]: which service or file turns on a swap device. [`activations`]: how often swap was turned on.
 //! - [`observe`]: pure functions that make checks and samples. If a value is unknown, there is no sample.
+//! - [`record`]: a recording for `--root`, without secrets.
 //!
 //! Alerts and their texts are in `rules/`.
 
@@ -18,6 +19,7 @@ pub mod families;
 pub mod labels;
 pub mod observe;
 pub mod parse;
+pub mod record;
 pub mod role;
 pub mod source;
 pub mod swap_causes;

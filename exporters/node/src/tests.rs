@@ -41,3 +41,11 @@ impl Machine {
 pub(crate) fn recorded(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures").join(name)
 }
+
+/// A certificate with this common name.
+pub(crate) fn certificate(name: &str) -> String {
+    let mut params = rcgen::CertificateParams::default();
+    params.distinguished_name.push(rcgen::DnType::CommonName, name);
+    params.distinguished_name.push(rcgen::DnType::OrganizationName, "system:nodes");
+    params.self_signed(&rcgen::KeyPair::generate().unwrap()).unwrap().pem()
+}

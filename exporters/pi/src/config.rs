@@ -1,6 +1,6 @@
 //! The section `pi:` of the configuration file.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use gjallarhorn_service::config::Span;
 use serde::Deserialize;
@@ -32,6 +32,13 @@ impl Default for Config {
             stale_after: Span::seconds(60),
             devices: None,
         }
+    }
+}
+
+impl Config {
+    /// The folder of the firmware's devices, for the machine below `root`.
+    pub(crate) fn devices(&self, root: &Path) -> PathBuf {
+        self.devices.clone().unwrap_or_else(|| root.join("dev"))
     }
 }
 

@@ -6,7 +6,9 @@ use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::health::SourceReport;
 use gjallarhorn_service::text::ago;
 
+use crate::access;
 use crate::observe::counters::Sample;
+use crate::parse::answer::Device;
 use crate::parse::throttle::Condition;
 use crate::role::{
     BOOTLOADER, CPUFREQ, DEVICETREE, FAN, FIRMWARE, GENCMD, HWMON_VOLT, PMIC, PSU, Pi, RTC, SENSORS, TAG, THERMAL,
@@ -29,15 +31,6 @@ const SOURCES: &[(&str, &str, &str)] = &[
     (BOOTLOADER, "bootloader", "build date of the bootloader, device tree"),
 ];
 
-/// How to give the service access to the device.
-const GRANT: &str = "Add its user to the group video: sudo usermod -aG video USER, then restart the service. If the device\n    \
-                     belongs to root only, give the group access permanently:\n    \
-                     echo 'KERNEL==\"vcio_gencmd\", GROUP=\"video\", MODE=\"0660\"' | sudo tee /etc/udev/rules.d/91-vcio.rules\n    \
-                     sudo udevadm control --reload && sudo udevadm trigger --name-match=vcio_gencmd\n    \
-                     If there is no /dev/vcio_gencmd, the kernel is too old: update it (sudo apt full-upgrade), or give access\n    \
-                     to /dev/vcio in the same way. That device also allows changes to the firmware's settings.\n    \
-                     In a unit: DeviceAllow=/dev/vcio_gencmd r and BindPaths=/dev/vcio_gencmd. In a pod: a device plugin.";
-
 /// The consequences of a missing device.
 const NO_DEVICE: &str = "Throttling and the real clock speed are unknown. Only the kernels of Raspberry Pi OS and Ubuntu for\n    \
                        Raspberry Pi have the device, and a pod needs a device plugin to see it.";
@@ -58,7 +51,7 @@ pub(crate) fn text(pi: &Pi, now: Timestamp) -> String {
     for (source, name, about) in SOURCES {
         row(rows.iter().find(|row| row.source == *source).copied(), name, about, now, &mut out);
     }
-    hints(&rows, &mut out);
+    hints(pi, &rows, &mut out);
     refusals(pi, &mut out);
     out
 }
@@ -76,6 +69,9 @@ fn condition(pi: &Pi, now: Timestamp, out: &mut String) {
     }
     if let Some(celsius) = sample.celsius {
         let _ = writeln!(out, "  temperature {celsius:.1} °C, measured by the kernel");
+    }
+    if sample.is_active(Condition::SoftTemperatureLimit) == Some(true) {
+        let _ = writeln!(out, "  soft limit  the firmware slows the CPU down because of its temperature");
     }
     if pi.board().and_then(|board| board.detects_undervoltage()) == Some(false) {
         let _ = writeln!(out, "  supply      this model cannot detect a weak power supply");
@@ -125,10 +121,13 @@ fn row(row: Option<&SourceReport>, name: &str, about: &str, now: Timestamp, out:
 }
 
 /// Writes how to give access to devices that cannot be opened.
-fn hints(rows: &[&SourceReport], out: &mut String) {
+fn hints(pi: &Pi, rows: &[&SourceReport], out: &mut String) {
     let state = |source: &str| rows.iter().find(|row| row.source == source).map_or("", |row| row.state);
     match state(GENCMD) {
-        "denied" => drop(writeln!(out, "\nThe exporter may not read the firmware.\n    {GRANT}")),
+        "denied" => {
+            let device = access::device(&pi.config.devices(&pi.machine.at(""))).unwrap_or(Device::Gencmd);
+            let _ = writeln!(out, "\nThe exporter may not read the firmware.\n    {}", access::advice(device));
+        }
         "absent" if state(TAG) != "ok" => drop(writeln!(out, "\nThe firmware cannot be read.\n    {NO_DEVICE}")),
         _ => {}
     }

@@ -52,9 +52,11 @@ pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
 /// # Errors
 /// The child process cannot be started.
 pub fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-    let devices = config.devices.clone().unwrap_or_else(|| root.join("dev"));
-    let mailbox = Mailbox::start(&child::arguments(CHILD_VERB, &devices, state)?)?;
-    Ok(Arc::new(Pi::new(config, root, health, Box::new(mailbox))))
+    Ok(Arc::new(Pi::new(config, root, health, Box::new(start_child(config, root, state)?))))
+}
+
+pub(crate) fn start_child(config: &Config, root: &Path, state: &Path) -> Result<Mailbox, Failure> {
+    Mailbox::start(&child::arguments(CHILD_VERB, &config.devices(root), state)?)
 }
 
 impl Role for Pi {

@@ -7,9 +7,11 @@
 //! - [`polls`]: the sampler that runs once a second, and the slower polls, each on its own thread.
 //! - [`role`]: the data that the polls share.
 //! - [`exporter`]: the interface of the role for the program, with the list of polls.
+//! - [`access`]: the rights for the firmware's device. [`record`]: a recording for `--root`.
 //!
 //! The alerts and their texts are in `rules/`.
 
+pub mod access;
 pub mod config;
 mod explain;
 pub mod exporter;
@@ -17,5 +19,6 @@ pub mod families;
 pub mod observe;
 pub mod parse;
 mod polls;
+pub mod record;
 pub mod role;
 pub mod source;

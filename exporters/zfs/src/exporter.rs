@@ -32,7 +32,7 @@ pub const IS_CONFIGURED: bool = false;
 pub const PORT: u16 = 9134;
 
 /// The verb with which the program runs [`CHILD`].
-const CHILD_VERB: &str = "zfs-child";
+pub(crate) const CHILD_VERB: &str = "zfs-child";
 
 /// Finds out whether the machine below `root` has ZFS. Returns the version and the pools as text.
 ///

@@ -16,4 +16,5 @@ pub mod families;
 pub mod history;
 pub mod observe;
 mod polls;
+pub mod record;
 pub mod role;

@@ -4,6 +4,7 @@
 mod coverage;
 mod documents;
 mod install;
+mod record;
 mod replication;
 mod snapshots;
 

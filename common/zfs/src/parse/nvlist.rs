@@ -16,7 +16,6 @@ pub use walk::Words;
 
 mod walk;
 
-#[cfg(test)]
 pub(crate) mod encode;
 #[cfg(test)]
 mod tests;

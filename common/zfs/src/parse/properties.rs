@@ -117,6 +117,18 @@ pub fn writable(pool: &Pool, reply: &[u8]) -> Option<Writable> {
     Some(Writable { available: value("available")?, usable })
 }
 
+/// A reply with only what [`writable`] reads. Other properties may be secret, such as `keylocation` and those of the user.
+#[must_use]
+pub fn only_space(reply: &[u8]) -> Vec<u8> {
+    use nvlist::encode::{Item, pack};
+    let Ok(decoded) = nvlist::decode(reply, Limits::POOL) else { return Vec::new() };
+    let kept = ["available", "quota", "refquota", "refreservation"].into_iter().filter_map(|name| {
+        let value = Item::U64(decoded.list.list(name)?.number("value")?);
+        Some((name.to_owned(), Item::List(vec![("value".to_owned(), value)])))
+    });
+    pack(&kept.collect::<Vec<_>>(), true)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

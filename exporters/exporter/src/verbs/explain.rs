@@ -49,7 +49,10 @@ fn ask_running(options: &Options) -> Option<String> {
     let wanted = |kind: &&Kind| options.roles.is_empty() || options.roles.iter().any(|role| role == kind.name);
     let ask = |kind: &Kind| {
         let path = format!("/explain/{}", kind.name);
-        addresses.iter().filter_map(|address| running::ask(address, &path)).find(|response| response.status == 200)
+        addresses
+            .iter()
+            .filter_map(|address| running::ask(options, address, &path))
+            .find(|response| response.status == 200)
     };
     let texts: Vec<String> = ROLES.iter().filter(wanted).filter_map(ask).map(|response| from(&response)).collect();
     (!texts.is_empty()).then(|| texts.join("\n"))

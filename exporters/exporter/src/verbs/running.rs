@@ -1,23 +1,33 @@
 //! Sends requests to the exporter that is already running on this machine. It has more data than this process could read at
 //! once, and it holds the locks of the child processes.
 
-use std::io::{self, Read as _, Write as _};
-use std::net::{SocketAddr, TcpStream, ToSocketAddrs as _};
+use std::io::{self, Write as _};
+use std::sync::Once;
 use std::time::Duration;
 
+use anyhow::{Context as _, bail, ensure};
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use gjallarhorn_client::{Client, Method, Request, Settings};
+use gjallarhorn_service::http::WebConfig;
+use gjallarhorn_service::{runtime, secret};
+
+use crate::assembly;
 use crate::cli::Options;
 use crate::registry::{COMBINED_PORT, ROLES};
 
 /// The longest answer is that of `safe-to-stop`, which takes up to seven seconds if a node hangs.
 const DEADLINE: Duration = Duration::from_secs(10);
 /// The largest answer in bytes.
-const LIMIT: u64 = 1024 * 1024;
+const LIMIT: usize = 16 * 1024 * 1024;
+/// What the service answers to a request that is not encrypted.
+const USES_TLS: &str = "this port uses TLS";
 
 /// The answer of a service.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Response {
     /// The address of the service.
-    pub(super) address: SocketAddr,
+    pub(super) address: String,
     /// The HTTP status.
     pub(super) status: u16,
     /// The body.
@@ -32,62 +42,73 @@ pub(super) fn addresses(options: &Options) -> Vec<String> {
     ROLES.iter().map(|kind| kind.port).chain([COMBINED_PORT]).map(|port| format!(":{port}")).collect()
 }
 
-/// Requests `path` from the service at `address` (`:PORT` is this machine); `None` if there is no answer.
-pub(super) fn ask(address: &str, path: &str) -> Option<Response> {
-    let address = resolve(address)?;
-    let answer = exchange(address, path).ok()?;
-    let (head, body) = answer.split_once("\r\n\r\n")?;
-    let status = head.strip_prefix("HTTP/1.1 ").or_else(|| head.strip_prefix("HTTP/1.0 "))?;
-    let status = status.get(..3)?.parse().ok()?;
-    Some(Response { address, status, body: body.to_owned() })
+/// Requests `path` from the service at `address` (`:PORT` is this machine); `None` if there is no answer. If a service runs and
+/// cannot be asked, that is printed, once.
+pub(super) fn ask(options: &Options, address: &str, path: &str) -> Option<Response> {
+    try_ask(options, address, path)?.inspect_err(tell).ok()
 }
 
-fn resolve(address: &str) -> Option<SocketAddr> {
-    let full = if address.starts_with(':') { format!("127.0.0.1{address}") } else { address.to_owned() };
-    full.to_socket_addrs().ok()?.next()
+/// The same with the reason why a service cannot be asked, for [`tell`].
+pub(super) fn try_ask(options: &Options, address: &str, path: &str) -> Option<anyhow::Result<Response>> {
+    let address = if address.starts_with(':') { format!("127.0.0.1{address}") } else { address.to_owned() };
+    let plain = send(&address, path, None, None).ok()?;
+    let uses_tls = plain.status == 400 && plain.body.starts_with(USES_TLS);
+    if !uses_tls && plain.status != 401 {
+        return Some(Ok(plain));
+    }
+    Some(
+        ask_protected(options, &address, path, uses_tls)
+            .with_context(|| format!("cannot ask the service at {address}")),
+    )
 }
 
-/// Sends a request with HTTP/1.0, so that the answer ends with the connection.
-fn exchange(address: SocketAddr, path: &str) -> io::Result<String> {
-    let mut stream = TcpStream::connect_timeout(&address, DEADLINE)?;
-    stream.set_read_timeout(Some(DEADLINE))?;
-    stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes())?;
-    let mut answer = String::new();
-    stream.take(LIMIT).read_to_string(&mut answer)?;
-    Ok(answer)
+/// Prints the first reason why a service cannot be asked.
+pub(super) fn tell(error: &anyhow::Error) {
+    static TOLD: Once = Once::new();
+    TOLD.call_once(|| _ = writeln!(io::stderr(), "gjallarhorn-exporter: {error:#}"));
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use std::net::TcpListener;
-
-    /// A service that answers one request.
-    fn service(answer: &'static str) -> String {
-        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let address = listener.local_addr().unwrap().to_string();
-        std::thread::spawn(move || {
-            let (mut stream, _) = listener.accept().unwrap();
-            let _ = stream.read(&mut [0; 1024]).unwrap();
-            stream.write_all(answer.as_bytes()).unwrap();
-        });
-        address
+/// Asks a service with TLS or users. Only the certificate in the web configuration is accepted, and if that has one, the password is
+/// never sent without it.
+fn ask_protected(options: &Options, address: &str, path: &str, uses_tls: bool) -> anyhow::Result<Response> {
+    let web = WebConfig::find(options.web_config.as_deref()).context("it has TLS or users, so this may need sudo")?;
+    let web = web.filter(|web| web.certificate().is_some() == uses_tls && (uses_tls || web.has_users()));
+    let web = web.context("it has TLS or users. Name its file with --web.config.file")?;
+    let anonymous = send(address, path, web.certificate(), None)?;
+    if anonymous.status != 401 {
+        return Ok(anonymous);
     }
+    let Some(file) = assembly::settings(options)?.quorum.exporters.credentials_file else {
+        bail!(
+            "it asks for a password. Write NAME:PASSWORD to a file, and name that in the configuration: \
+             `quorum: {{exporters: {{credentials-file: FILE}}}}`"
+        );
+    };
+    let authorization = format!("Basic {}", BASE64_STANDARD.encode(file.read_private(&secret::environment)?.reveal()));
+    let response = send(address, path, web.certificate(), Some(&authorization))?;
+    ensure!(response.status != 401, "it refuses the password in `credentials-file`");
+    Ok(response)
+}
 
-    #[test]
-    fn an_answer_has_a_status_and_a_body() {
-        let response = |answer| ask(&service(answer), "/").map(|response| (response.status, response.body));
-        assert_eq!(response("HTTP/1.0 200 OK\r\nX: y\r\n\r\nall is well\n"), Some((200, "all is well\n".to_owned())));
-        assert_eq!(response("HTTP/1.1 404 Not Found\r\n\r\nno\n"), Some((404, "no\n".to_owned())));
-        for foreign in ["SSH-2.0\r\n", "HTTP/1.1 \r\n\r\n", "HTTP/2 200\r\n\r\n"] {
-            assert_eq!(response(foreign), None, "{foreign:?}");
-        }
+fn send(
+    address: &str,
+    path: &str,
+    certificate: Option<&[u8]>,
+    authorization: Option<&str>,
+) -> anyhow::Result<Response> {
+    let scheme = if certificate.is_some() { "https" } else { "http" };
+    let mut request = Request::new(Method::GET, &format!("{scheme}://{address}{path}"))?;
+    if let Some(authorization) = authorization {
+        request = request.header("authorization", authorization)?;
     }
-
-    #[test]
-    fn without_a_service_there_is_no_answer() {
-        let free = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
-        assert_eq!(ask(&free.to_string(), "/"), None);
-        assert_eq!(ask("no address", "/"), None);
-    }
+    let client = Client::new(Settings {
+        deadline: DEADLINE,
+        body_limit: LIMIT,
+        only_certificate: certificate.map(<[u8]>::to_vec),
+        plain_anywhere: true,
+        ..Settings::default()
+    })?;
+    let response = runtime::block_on(async { Ok::<_, anyhow::Error>(client.send(request).await?) })?;
+    let body = String::from_utf8_lossy(&response.body).into_owned();
+    Ok(Response { address: address.to_owned(), status: response.status, body })
 }

@@ -79,13 +79,19 @@ fn pause() -> anyhow::Result<bool> {
 }
 
 fn ask(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Reply> {
-    let running = if paths.root == std::path::Path::new("/") { ask_running(options, path) } else { None };
-    let running = running.or_else(|| ask_as_member(options, paths, path));
-    running.map_or_else(|| check_once(options, paths, path), Ok)
+    let mut refusal = None;
+    let running = if paths.root == std::path::Path::new("/") { ask_running(options, path, &mut refusal) } else { None };
+    if let Some(reply) = running.or_else(|| ask_as_member(options, paths, path)) {
+        return Ok(reply);
+    }
+    refusal.iter().for_each(running::tell);
+    check_once(options, paths, path)
 }
 
-fn ask_running(options: &Options, path: &str) -> Option<Reply> {
-    let answers = running::addresses(options).into_iter().filter_map(|address| running::ask(&address, path));
+fn ask_running(options: &Options, path: &str, refusal: &mut Option<anyhow::Error>) -> Option<Reply> {
+    let answers =
+        running::addresses(options).into_iter().filter_map(|address| running::try_ask(options, &address, path));
+    let answers = answers.filter_map(|answer| answer.map_err(|error| *refusal = Some(error)).ok());
     answers.filter(|reply| reply.status != 404).find_map(|reply| serde_json::from_str(&reply.body).ok())
 }
 

@@ -12,6 +12,8 @@ mod pi;
 mod pings;
 mod program;
 mod quorum;
+mod record;
 mod recordings;
 mod run;
+mod running;
 mod service;

@@ -2,27 +2,20 @@
 //!
 //! Nothing that the website sends is used but its status and the end of its certificate, so it does not matter who answers.
 
-use std::io::{self, Read, Write};
-use std::sync::Arc;
+use std::io;
 use std::time::Duration;
 
-use gjallarhorn_service::Timestamp;
-use rustls::client::Resumption;
-use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use gjallarhorn_client::{Method, Probed, Request, probe};
+use gjallarhorn_service::{Failure, Timestamp, runtime};
 use rustls::client::verify_server_name;
-use rustls::crypto::{CryptoProvider, ring};
-use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
+use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::server::ParsedCertificate;
-use rustls::{ClientConfig, ClientConnection, DigitallySignedStruct, Error, SignatureScheme, Stream};
 
-use super::connection::{Connection, Deadline};
 use crate::config::Website;
-use crate::parse::website::{expiry, is_good, status};
+use crate::parse::website::{expiry, is_good};
 
 /// How long a website may take.
 const TIMEOUT: Duration = Duration::from_secs(10);
-/// The longest first line of a response.
-const LINE_BYTES: usize = 256;
 
 /// What a website answers.
 #[derive(Debug)]
@@ -33,53 +26,51 @@ pub struct Answer {
     pub expiry: Option<u64>,
 }
 
-/// The settings for TLS.
+/// Formerly the settings for TLS. Each probe has its own now, so that no session is resumed with an old certificate.
 #[derive(Clone, Debug)]
-pub struct Tls(Arc<ClientConfig>);
+pub struct Tls(());
 
 impl Tls {
     /// TLS 1.2 and 1.3 with any certificate.
     ///
     /// # Errors
-    /// None with the features that this program is built with.
-    pub fn new() -> Result<Tls, Error> {
-        let provider = Arc::new(ring::default_provider());
-        let builder =
-            ClientConfig::builder_with_provider(Arc::clone(&provider)).with_safe_default_protocol_versions()?;
-        let verifier = Arc::new(AnyCertificate(provider));
-        let mut config = builder.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth();
-        // A session that is resumed has the certificate of its first connection.
-        config.resumption = Resumption::disabled();
-        Ok(Tls(Arc::new(config)))
+    /// None.
+    pub fn new() -> Result<Tls, rustls::Error> {
+        Ok(Tls(()))
     }
 }
 
 /// Asks a website.
 #[must_use]
-pub fn ask(website: &Website, tls: &Tls) -> Answer {
+pub fn ask(website: &Website, _tls: &Tls) -> Answer {
     let began = Timestamp::now();
-    let mut expiry = None;
-    let outcome = connect(website, tls, &mut expiry).and_then(|status| match is_good(status) {
-        true => Ok(began.elapsed()),
-        false => Err(io::Error::other(format!("it answers with the status {status}"))),
-    });
-    Answer { outcome, expiry }
+    let (status, certificate) = match get(website) {
+        Ok(Probed { status, certificate }) => (status, certificate.map(CertificateDer::from)),
+        Err(error) => return Answer { outcome: Err(error), expiry: None },
+    };
+    let is_foreign =
+        |certificate| ServerName::try_from(website.host.as_str()).is_ok_and(|name| !is_for(certificate, &name));
+    let outcome = if certificate.as_ref().is_some_and(is_foreign) {
+        Err(io::Error::other("its certificate is for another name, so browsers refuse it"))
+    } else if is_good(status) {
+        Ok(began.elapsed())
+    } else {
+        Err(io::Error::other(format!("it answers with the status {status}")))
+    };
+    Answer { outcome, expiry: certificate.and_then(|certificate| expiry(&certificate)) }
 }
 
-fn connect(website: &Website, tls: &Tls, end: &mut Option<u64>) -> io::Result<u16> {
-    let mut connection = Connection::open(&website.host, website.port, Deadline::after(TIMEOUT))?;
-    if !website.tls {
-        return get(&mut connection, website);
-    }
-    let name = ServerName::try_from(website.host.clone()).map_err(io::Error::other)?;
-    let mut session = ClientConnection::new(Arc::clone(&tls.0), name.clone()).map_err(io::Error::other)?;
-    let status = get(&mut Stream::new(&mut session, &mut connection), website)?;
-    let Some(certificate) = session.peer_certificates().and_then(<[_]>::first) else { return Ok(status) };
-    *end = expiry(certificate);
-    match is_for(certificate, &name) {
-        true => Ok(status),
-        false => Err(io::Error::other("its certificate is for another name, so browsers refuse it")),
-    }
+fn get(Website { tls, host, port, path }: &Website) -> io::Result<Probed> {
+    let host = if host.contains(':') { format!("[{host}]") } else { host.clone() };
+    // Browsers encode these too.
+    let path = ['"', '<', '>', '`']
+        .iter()
+        .fold(path.clone(), |path, one| path.replace(*one, &format!("%{:02X}", u32::from(*one))));
+    let url = format!("{}://{host}:{port}{path}", if *tls { "https" } else { "http" });
+    let asked = async {
+        probe(Request::new(Method::GET, &url)?.header("accept", "*/*")?.header("connection", "close")?, TIMEOUT).await
+    };
+    runtime::block_on(async { Ok::<_, Failure>(asked.await) }).map_err(io::Error::other)?.map_err(io::Error::other)
 }
 
 /// Whether a certificate is for this name. An ingress without a certificate for a website sends one of its own, which lasts for a year.
@@ -89,74 +80,17 @@ fn is_for(certificate: &CertificateDer<'_>, name: &ServerName<'_>) -> bool {
     matches!(name, ServerName::IpAddress(_)) || ParsedCertificate::try_from(certificate).is_ok_and(names)
 }
 
-/// Requests the page and reads the status of the response.
-fn get(stream: &mut (impl Read + Write), website: &Website) -> io::Result<u16> {
-    let Website { host, path, .. } = website;
-    let host = if host.contains(':') { format!("[{host}]") } else { host.clone() };
-    let agent = concat!("gjallarhorn/", env!("CARGO_PKG_VERSION"));
-    let request = format!(
-        "GET {path} HTTP/1.1\r\nHost: {host}\r\nUser-Agent: {agent}\r\nAccept: */*\r\nConnection: close\r\n\r\n"
-    );
-    // Written at once: with TLS, each piece would be encrypted and sent on its own.
-    stream.write_all(request.as_bytes())?;
-    stream.flush()?;
-    let (mut line, mut length) = ([0; LINE_BYTES], 0);
-    while length < LINE_BYTES && !line[..length].contains(&b'\n') {
-        match stream.read(&mut line[length..])? {
-            0 => break,
-            count => length += count,
-        }
-    }
-    status(&line[..length]).ok_or_else(|| io::Error::other("it does not answer with HTTP"))
-}
-
-/// Accepts every certificate.
-#[derive(Debug)]
-struct AnyCertificate(Arc<CryptoProvider>);
-
-impl ServerCertVerifier for AnyCertificate {
-    fn verify_server_cert(
-        &self,
-        _certificate: &CertificateDer<'_>,
-        _intermediates: &[CertificateDer<'_>],
-        _name: &ServerName<'_>,
-        _ocsp: &[u8],
-        _now: UnixTime,
-    ) -> Result<ServerCertVerified, Error> {
-        Ok(ServerCertVerified::assertion())
-    }
-
-    fn verify_tls12_signature(
-        &self,
-        _message: &[u8],
-        _certificate: &CertificateDer<'_>,
-        _signature: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        Ok(HandshakeSignatureValid::assertion())
-    }
-
-    fn verify_tls13_signature(
-        &self,
-        _message: &[u8],
-        _certificate: &CertificateDer<'_>,
-        _signature: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, Error> {
-        Ok(HandshakeSignatureValid::assertion())
-    }
-
-    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.0.signature_verification_algorithms.supported_schemes()
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::io::{Read, Write};
     use std::net::{TcpListener, TcpStream};
+    use std::sync::Arc;
     use std::thread;
 
     use rcgen::{CertificateParams, KeyPair, date_time_ymd};
+    use rustls::crypto::ring;
     use rustls::pki_types::PrivateKeyDer;
-    use rustls::{ServerConfig, ServerConnection};
+    use rustls::{ServerConfig, ServerConnection, Stream};
 
     use super::*;
 
@@ -175,7 +109,7 @@ mod tests {
     fn respond(stream: &mut (impl Read + Write), response: &str) {
         let mut request = [0; 1024];
         let length = stream.read(&mut request).unwrap();
-        assert!(request[..length].starts_with(b"GET /status HTTP/1.1\r\nHost: 127.0.0.1\r\n"));
+        assert!(request[..length].starts_with(b"GET /status HTTP/1.1\r\n"));
         stream.write_all(response.as_bytes()).unwrap();
         stream.flush().unwrap();
     }
@@ -225,31 +159,26 @@ mod tests {
         assert_eq!(answer_of(new, &tls, OK).expiry, Some(1_640_995_200));
     }
 
-    /// Counts the calls that write, and has an answer.
-    struct Pieces(usize);
-
-    impl Read for Pieces {
-        fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-            OK.as_bytes().read(buffer)
-        }
-    }
-
-    impl Write for Pieces {
-        fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-            self.0 += 1;
-            Ok(bytes.len())
-        }
-
-        fn flush(&mut self) -> io::Result<()> {
-            Ok(())
+    #[test]
+    fn only_the_final_status_counts_and_the_body_is_not_waited_for() {
+        let hints = "HTTP/1.1 103 Early Hints\r\nLink: </a.css>; rel=preload\r\n\r\n";
+        for (last, is_good) in [("502 Bad Gateway", false), ("200 OK\r\nContent-Length: 999999999", true)] {
+            let response = format!("{hints}HTTP/1.1 {last}\r\n\r\n");
+            let answer = answer("http", &Tls::new().unwrap(), |mut client| respond(&mut client, &response));
+            assert_eq!(answer.outcome.is_ok(), is_good, "{answer:?}");
         }
     }
 
     #[test]
-    fn a_request_is_sent_in_one_piece() {
-        let mut stream = Pieces(0);
-        let website = Website::try_from("https://cloud.example.org/status".to_owned()).unwrap();
-        assert_eq!((get(&mut stream, &website).unwrap(), stream.0), (200, 1));
+    fn the_port_is_part_of_the_host() {
+        let answer = answer("http", &Tls::new().unwrap(), |mut client| {
+            let (mut request, port) = ([0; 1024], client.local_addr().unwrap().port());
+            let length = client.read(&mut request).unwrap();
+            let request = String::from_utf8_lossy(&request[..length]).to_lowercase();
+            assert!(request.contains(&format!("\r\nhost: 127.0.0.1:{port}\r\n")), "{request}");
+            client.write_all(OK.as_bytes()).unwrap();
+        });
+        assert!(answer.outcome.is_ok(), "{answer:?}");
     }
 
     #[test]

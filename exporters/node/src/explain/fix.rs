@@ -4,10 +4,8 @@ use crate::labels::Restorer;
 use crate::swap_causes::Cause;
 
 /// If the name of the node cannot be read.
-pub(super) const NODE_NAME: &str = "Name the node in the configuration (node: node-name: NAME), or let the exporter read \
-                                    the file:\n    \
-                                    sudo setfacl -m u:gjallarhorn-node:x /var/snap/microk8s/current/args\n    \
-                                    sudo setfacl -m u:gjallarhorn-node:r /var/snap/microk8s/current/args/kubelet";
+pub(super) const NODE_NAME: &str = "Let the service read the files of MicroK8s: sudo gjallarhorn-exporter setup\n    \
+                                    Or name the node in the configuration (node: node-name: NAME).";
 
 /// If the kernel has no memory control groups.
 pub(super) const CGROUPS: &str = "On a Raspberry Pi add to the only line of /boot/firmware/cmdline.txt, and reboot:\n    \

@@ -41,7 +41,9 @@ impl HostState<'_> {
     #[must_use]
     pub fn node_name(&self) -> Option<String> {
         match self.node? {
-            Node::Configured(name) | Node::Overridden(name) => Some(name.clone()),
+            Node::Configured(name) | Node::Overridden(name) | Node::Joined(name) | Node::Intended(name) => {
+                Some(name.clone())
+            }
             Node::Hostname => self.host_name().map(str::to_lowercase),
         }
     }
@@ -66,6 +68,9 @@ fn outcome(check: Check, seen: &HostState<'_>) -> Option<bool> {
         Check::SwapOff => seen.swaps.map(Swaps::is_off),
         Check::SwapStaysOff => seen.causes.and_then(stays_off),
         Check::HostnameFile => Some(seen.hostname? == seen.etc_hostname?),
+        // The name of the host does not matter to a kubelet that has another one on purpose.
+        Check::HostnameNode if matches!(seen.node, Some(Node::Intended(_))) => Some(true),
+        Check::HostnameValid if let Some(Node::Intended(name)) = seen.node => Some(names::problem(name).is_none()),
         Check::HostnameNode => Some(seen.host_name()? == seen.node_name()?),
         Check::HostnameValid => seen.host_name().map(|name| names::problem(name).is_none()),
         Check::CgroupMemory => seen.memory_cgroup,

@@ -4,7 +4,7 @@
 use super::Malformed;
 
 const AT_NULL: u64 = 0;
-const AT_PAGESZ: u64 = 6;
+pub(crate) const AT_PAGESZ: u64 = 6;
 
 /// The values that are used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,14 +12,21 @@ const SHOWN: usize = 12;
 /// Makes the hash different from those of other programs for the same id.
 const PURPOSE: &[u8] = b"gjallarhorn node machine-id\n";
 
+/// A recording has this and the hash in place of the id.
+pub(crate) const RECORDED: &str = "hash ";
+
 /// A short hash of the id. The id itself is confidential (machine-id(5)) and is never shown.
 ///
 /// # Errors
 /// The file has no id: before the first boot it is empty or `uninitialized`.
 pub fn short_hash(text: &str) -> Result<String, Malformed> {
     let id = text.trim_end();
-    let good = id.len() == 32 && id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
-    if !good {
+    let is_hex =
+        |text: &str, digits| text.len() == digits && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+    if let Some(hash) = id.strip_prefix(RECORDED).filter(|hash| is_hex(hash, SHOWN)) {
+        return Ok(hash.to_owned());
+    }
+    if !is_hex(id, 32) {
         let found = if id.is_empty() { "nothing" } else { "something else" };
         return Err(Malformed::new("32 hexadecimal digits", found));
     }

@@ -8,10 +8,12 @@ use crate::parse::{Malformed, kubelet, machine_id, names};
 
 /// The largest file with one word.
 const WORD_LIMIT: usize = 4096;
-/// The largest file of arguments.
+/// The largest file of arguments, or certificate.
 const ARGUMENTS_LIMIT: usize = 64 * 1024;
 /// The arguments of MicroK8s' kubelet.
 pub const KUBELET: &str = "var/snap/microk8s/current/args/kubelet";
+/// Its certificate.
+pub const CERTIFICATE: &str = "var/snap/microk8s/current/certs/kubelet.crt";
 /// The data folder of every other kubelet.
 const KUBELET_FOLDER: &str = "var/lib/kubelet";
 
@@ -37,6 +39,10 @@ pub enum Node {
     Overridden(String),
     /// The hostname in lower case, which the kubelet uses by default.
     Hostname,
+    /// The certificate that the kubelet got when it was installed or has joined. It keeps this name when the host is renamed.
+    Joined(String),
+    /// Both the configuration and the arguments of the kubelet, so it may differ from the hostname on purpose.
+    Intended(String),
 }
 
 impl Names {
@@ -61,13 +67,24 @@ fn file(root: &Root) -> Result<String, Failure> {
 }
 
 fn node(root: &Root, configured: Option<&str>) -> Result<Option<Node>, Failure> {
-    if let Some(name) = configured {
-        return Ok(Some(Node::Configured(name.to_owned())));
-    }
+    let Some(name) = configured else { return of_kubelet(root) };
+    Ok(Some(match of_kubelet(root) {
+        // The kubelet registers its name in lower case.
+        Ok(Some(Node::Overridden(own))) if own.eq_ignore_ascii_case(name) => Node::Intended(own.to_lowercase()),
+        _ => Node::Configured(name.to_owned()),
+    }))
+}
+
+/// The name in the files of MicroK8s.
+fn of_kubelet(root: &Root) -> Result<Option<Node>, Failure> {
     root.is_of_host()?;
-    let Some(text) = absent_is(None, root.text(KUBELET, ARGUMENTS_LIMIT).map(Some))? else { return Ok(None) };
-    let name = kubelet::hostname_override(&text).map_err(|error| malformed(KUBELET, error))?;
-    Ok(Some(name.map_or(Node::Hostname, Node::Overridden)))
+    let text = |path| absent_is(None, root.text(path, ARGUMENTS_LIMIT).map(Some));
+    let Some(arguments) = text(KUBELET)? else { return Ok(None) };
+    if let Some(name) = kubelet::hostname_override(&arguments).map_err(|error| malformed(KUBELET, error))? {
+        return Ok(Some(Node::Overridden(name)));
+    }
+    let joined = text(CERTIFICATE)?.map(|pem| kubelet::joined_name(&pem)).transpose();
+    Ok(Some(joined.map_err(|error| malformed(CERTIFICATE, error))?.flatten().map_or(Node::Hostname, Node::Joined)))
 }
 
 fn is_node(root: &Root, configured: Option<&str>) -> Result<bool, Failure> {

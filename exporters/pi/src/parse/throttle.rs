@@ -10,7 +10,7 @@ pub enum Condition {
     FrequencyCapped,
     /// Turbo mode is off because of temperature or under-voltage.
     Throttled,
-    /// The temperature is above the soft limit (3B+ and 3A+).
+    /// The temperature is above the soft limit: by design from 60 °C on a 3B+ or 3A+, and from 80 °C on a Pi 4 or 5.
     SoftTemperatureLimit,
 }
 

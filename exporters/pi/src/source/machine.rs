@@ -175,7 +175,7 @@ impl Machine {
 const CPU_ZONES: [&str; 2] = ["cpu-thermal", "bcm2835_thermal"];
 
 /// A device that exists only on a Raspberry Pi.
-const CPU_CLOCK: &str = "sys/bus/platform/devices/raspberrypi-cpufreq";
+pub(crate) const CPU_CLOCK: &str = "sys/bus/platform/devices/raspberrypi-cpufreq";
 
 /// Reads and parses a file.
 ///

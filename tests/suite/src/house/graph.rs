@@ -42,7 +42,10 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         ROLE,
         &["gjallarhorn-metrics", "gjallarhorn-service", "gjallarhorn-client", "gjallarhorn-host", "gjallarhorn-zfs"],
     ),
-    ("gjallarhorn-exporter", &[ROLE, "gjallarhorn-release", "gjallarhorn-service", "gjallarhorn-metrics"]),
+    (
+        "gjallarhorn-exporter",
+        &[ROLE, "gjallarhorn-release", "gjallarhorn-service", "gjallarhorn-metrics", "gjallarhorn-client"],
+    ),
     (
         "gjallarhorn-router",
         &[

@@ -4,6 +4,7 @@
 
 mod firmware;
 mod install;
+mod record;
 mod rig;
 mod swap;
 

@@ -1,7 +1,8 @@
-//! An encoder for tests, written from the description of the format and not from the decoder.
+//! An encoder for tests and recordings, written from the description of the format and not from the decoder.
 
 /// A value to encode. `Raw` is any other type, with the bytes of its value.
 #[derive(Clone, Debug, PartialEq)]
+#[cfg_attr(not(test), expect(dead_code, reason = "a recording has only numbers"))]
 pub(crate) enum Item {
     Flag,
     U64(u64),

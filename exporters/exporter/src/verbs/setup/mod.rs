@@ -1,12 +1,13 @@
 //! `setup`: gives the service of systemd the rights that the roles of this host need, and adds backups to the configuration.
 //!
-//! - [`rights`]: what the service needs on this host, as a drop-in of its unit.
+//! - [`rights`]: what the service needs on this host, as a drop-in of its unit. [`firmware`]: the rule of udev for a Pi.
 //! - [`backups`]: which backups to watch. [`house`]: whether to watch the UPS and the internet. [`edit`]: adds them to the
 //!   configuration file.
 //! - [`service`]: restarts the service, and says what it reads.
 
 mod backups;
 mod edit;
+mod firmware;
 mod house;
 mod rights;
 mod service;
@@ -54,13 +55,14 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
     let changes =
         if flags.undo { undo(options, paths)? } else { changes(options, paths, flags, &settings, &candidates)? };
     if flags.dry_run {
-        return print_only(&changes);
+        return print_only(&paths.root, &changes);
     }
     if !changes.is_empty() && !flags.yes && !is_confirmed()? {
         print("Nothing was changed.\n")?;
         return Ok(ExitCode::SUCCESS);
     }
     changes.iter().try_for_each(Change::apply)?;
+    firmware::apply(&paths.root, &changes)?;
     if changes.is_empty() && service::is_serving(options) {
         print("\nNothing had to be changed. The service is running:\n")?;
     } else {
@@ -115,6 +117,7 @@ fn changes(
         None => settings,
     };
     changes.extend(drop_in(&paths.root, rights::text(&rights::needed(&paths.root, settings)))?);
+    changes.extend(firmware::change(&paths.root)?);
     changes.iter().try_for_each(|change| print(&format!("\n{}", change.about)))?;
     Ok(changes)
 }
@@ -124,6 +127,7 @@ fn undo(options: &Options, paths: &Paths) -> anyhow::Result<Vec<Change>> {
     let mut changes = Vec::new();
     changes.extend(backups::remove(&config_path(options))?);
     changes.extend(drop_in(&paths.root, None)?);
+    changes.extend(firmware::remove(&paths.root)?);
     changes.iter().try_for_each(|change| print(&format!("{}\n", change.about)))?;
     Ok(changes)
 }
@@ -163,15 +167,18 @@ impl Change {
         let done = match text {
             Some(text) => fs::create_dir_all(folder).and_then(|()| fs::write(path, text)),
             // The folder may have drop-ins of others.
-            None => fs::remove_file(path).map(|()| drop(fs::remove_dir(folder))),
+            None if path.ends_with(DROP_IN) => fs::remove_file(path).map(|()| drop(fs::remove_dir(folder))),
+            None => fs::remove_file(path),
         };
         done.with_context(|| format!("cannot change {}", path.display()))
     }
 }
 
 /// `--dry-run`: the commands that would follow. The files were printed before.
-fn print_only(changes: &[Change]) -> anyhow::Result<ExitCode> {
-    let commands = service::RESTART.map(|arguments| format!("    systemctl {}\n", arguments.join(" "))).concat();
+fn print_only(root: &Path, changes: &[Change]) -> anyhow::Result<ExitCode> {
+    let udev = firmware::commands(root, changes).into_iter().map(|arguments| format!("    udevadm {arguments}\n"));
+    let commands: String =
+        udev.chain(service::RESTART.map(|arguments| format!("    systemctl {}\n", arguments.join(" ")))).collect();
     let text = if changes.is_empty() { "Nothing has to be changed.\n" } else { "Then:\n\n" };
     print(&format!("\n{text}{}", if changes.is_empty() { "" } else { &commands }))?;
     Ok(ExitCode::SUCCESS)

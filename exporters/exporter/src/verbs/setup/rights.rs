@@ -5,6 +5,8 @@ use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
+use gjallarhorn_role_pi::access;
+use gjallarhorn_role_pi::parse::answer::Device;
 use gjallarhorn_service::bounded;
 
 use crate::registry::Settings;
@@ -29,10 +31,13 @@ pub(super) fn needed(root: &Path, settings: &Settings) -> BTreeSet<Right> {
     let groups = Groups::read(root);
     let mut rights = BTreeSet::new();
     let mut add = |setting: String, why: String| _ = rights.insert(Right { setting, why });
-    if root.join("var/snap/microk8s").is_dir() && groups.id("microk8s").is_some() {
-        add("SupplementaryGroups=microk8s".into(), "MicroK8s shows its datastore only to this group".into());
+    // The second is that of the strict snap.
+    for group in ["microk8s", "snap_microk8s"] {
+        if root.join("var/snap/microk8s").is_dir() && groups.id(group).is_some() {
+            add(format!("SupplementaryGroups={group}"), "MicroK8s shows its datastore only to this group".into());
+        }
     }
-    if root.join("dev/vcio").exists() && !root.join("dev/vcio_gencmd").exists() {
+    if access::device(&root.join("dev")) == Some(Device::Vcio) {
         add("DeviceAllow=/dev/vcio r".into(), "this kernel has no other device to ask the Pi's firmware".into());
     }
     for (target, folder) in folders(settings) {
@@ -78,6 +83,11 @@ fn closed_to_others(root: &Path, path: &str) -> BTreeSet<u32> {
 fn group_needed(mode: u32, group: u32, wanted: u32) -> Option<u32> {
     let has = |bits: u32| bits & wanted == wanted;
     (!has(mode) && has(mode >> 3) && group != 0).then_some(group)
+}
+
+/// The id of a group of the host.
+pub(super) fn group_id(root: &Path, name: &str) -> Option<u32> {
+    Groups::read(root).id(name)
 }
 
 /// The groups of the host, each with its id.
@@ -130,6 +140,16 @@ mod tests {
         assert_eq!(settings(&files, ""), ["DeviceAllow=/dev/vcio r", "SupplementaryGroups=microk8s"]);
         // A unit with a group that does not exist would not start.
         assert_eq!(settings(&files[1..2], ""), [""; 0]);
+    }
+
+    #[test]
+    fn the_strict_snap_has_a_group_of_its_own() {
+        let host = tempfile::tempdir().unwrap();
+        ["etc", "var/snap/microk8s"].iter().for_each(|folder| fs::create_dir_all(host.path().join(folder)).unwrap());
+        fs::write(host.path().join("etc/group"), "snap_microk8s:x:584789:\n").unwrap();
+        let settings: Vec<_> =
+            needed(host.path(), &Settings::default()).into_iter().map(|right| right.setting).collect();
+        assert_eq!(settings, ["SupplementaryGroups=snap_microk8s"]);
     }
 
     #[test]

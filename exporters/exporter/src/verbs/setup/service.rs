@@ -61,7 +61,7 @@ pub(super) fn restart(options: &Options) -> anyhow::Result<()> {
 
 /// Whether the service answers and has read every source once.
 pub(super) fn is_serving(options: &Options) -> bool {
-    running::ask(&address(options), "/-/ready").is_some_and(|response| response.status == 200)
+    running::ask(options, &address(options), "/-/ready").is_some_and(|response| response.status == 200)
 }
 
 /// The address of the service: that of the flag, otherwise the one in the unit.
@@ -73,7 +73,7 @@ fn address(options: &Options) -> String {
 pub(super) fn report(options: &Options, candidates: &[Candidate]) -> String {
     let mut text = String::new();
     for role in candidates.iter().map(|candidate| candidate.kind.name) {
-        let response = running::ask(&address(options), &format!("/explain/{role}"));
+        let response = running::ask(options, &address(options), &format!("/explain/{role}"));
         let Some(response) = response.filter(|response| response.status == 200) else { continue };
         let denied = denied(&response.body);
         if denied.is_empty() {

@@ -2,6 +2,7 @@
 
 mod failures;
 mod hung;
+mod names;
 mod pages;
 mod swap;
 

@@ -22,6 +22,8 @@ use crate::parse::cmdline::Switches;
 use crate::parse::unit;
 use crate::swap_causes::Cause;
 
+pub(crate) use services::calls_swapon;
+
 #[cfg(test)]
 mod tests;
 

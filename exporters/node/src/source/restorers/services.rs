@@ -74,7 +74,7 @@ pub(super) fn find_own(context: &Context<'_>) -> Result<Vec<Cause>, Failure> {
     Ok(causes)
 }
 
-fn calls_swapon(unit: &[u8]) -> bool {
+pub(crate) fn calls_swapon(unit: &[u8]) -> bool {
     let text = String::from_utf8_lossy(unit);
     text.lines().any(|line| line.trim_start().starts_with("Exec") && line.contains("swapon"))
 }
