@@ -537,7 +537,7 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source }}, missing data alert cleared'
       runbook_url: /runbooks/SourceStale
-      summary: '{{ stripPort $labels.instance }}: no {{ $labels.role }} {{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }} {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}} . Run gjallarhorn-exporter explain {{ $labels.role }}'
+      summary: '{{ stripPort $labels.instance }}: no {{ if ne $labels.role "quorum" }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end }} {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}} . Run gjallarhorn-exporter explain {{ $labels.role }}'
   - alert: SourceLost
     expr: |-
       gjallarhorn:alert:value{alertname="SourceLost",severity="warning"}

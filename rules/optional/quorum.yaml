@@ -63,7 +63,11 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
-        count by (cluster) (count by (cluster, member) (quorum_leader_info)) > 1
+        count by (cluster) (count by (cluster, member) (
+          quorum_leader_info
+          unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+          unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}
+        )) > 1
         or on (cluster)
         max by (cluster) (quorum_leaders_claimed) > 1,
         "alert_id", "/", "cluster"
@@ -159,41 +163,6 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
-        max by (cluster, node) (quorum_peer_up) == 0
-        and on (cluster, node)
-        max by (cluster, node) (quorum_member_info{role="spare"}) == 1
-        # Once the alert fires, this keeps it firing.
-        or on (cluster, node) (
-          max by (cluster, node) (quorum_peer_up) == 0
-          and on (cluster, node) quorum_member_info
-        )
-        and on (cluster, node) (
-          gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
-          and last_over_time(gjallarhorn:alert:lasted{alertname="GhostMember",severity="warning"}[1d]) >= 3600
-        ),
-        "alert_id", "/", "cluster", "node"
-      ), "alert_state", "fault", "", "")
-      # Without the fault, an alert ends only if data shows health.
-      or on (alert_id) label_replace(
-        gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
-        and on (cluster, node) (
-          quorum_peer_up and on (cluster, node) quorum_member_info
-        ),
-        "alert_state", "healthy", "", ""
-      )
-      or on (alert_id) label_replace(
-        gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
-        and on (cluster) quorum_member_info
-        unless on (cluster, node) quorum_member_info,
-        "alert_state", "removed", "", ""
-      )
-    labels:
-      alert_group: gjallarhorn-quorum-optional
-      alertname: GhostMember
-      severity: warning
-  - record: gjallarhorn:alert:observed
-    expr: |-
-      label_replace(label_join(
         max by (cluster) (quorum_domain_loss_tolerable) == 0
         and on (cluster)
         max by (cluster) (quorum_failure_domains) > 1,
@@ -221,30 +190,11 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
-        floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,
-        "alert_id", "/", "cluster", "file"
-      ), "alert_state", "fault", "", "")
-      # Without the fault, an alert ends only if data shows health.
-      or on (alert_id) label_replace(
-        gjallarhorn:alert:open{alertname="CertExpiring",severity="warning"}
-        and on (cluster, file) (
-          quorum_certificate_not_after_timestamp_seconds
-          # A node that is switched off still has its certificate.
-          unless on (cluster, file) (
-            last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400
-            unless on (instance, file) quorum_certificate_not_after_timestamp_seconds
-          )
-        ),
-        "alert_state", "healthy", "", ""
-      )
-    labels:
-      alert_group: gjallarhorn-quorum-optional
-      alertname: CertExpiring
-      severity: warning
-  - record: gjallarhorn:alert:observed
-    expr: |-
-      label_replace(label_join(
-        count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info)) > 1,
+        count by (cluster) (count by (cluster, fingerprint) (
+          quorum_certificate_info
+          unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+          unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}
+        )) > 1,
         "alert_id", "/", "cluster"
       ), "alert_state", "fault", "", "")
       # Without the fault, an alert ends only if data shows health.
@@ -549,24 +499,6 @@ groups:
       over: '{{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared'
       runbook_url: /runbooks/RemovedNodeRunning
       summary: '{{ $labels.cluster }}: {{ $labels.node }} was removed but is still running, its pods are not managed. Run leave there'
-  - alert: GhostMember
-    expr: |-
-      gjallarhorn:alert:value{alertname="GhostMember",severity="warning"}
-      and gjallarhorn:alert:lasted{alertname="GhostMember",severity="warning"} >= 3600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: 'If the node is gone for good, run on another one: `microk8s remove-node {{ $labels.node }} --force`.'
-      description: 'The member list has a spare that never responds: a node that was reinstalled, or switched off without leaving.'
-      evidence: |-
-        {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="GhostMember",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="GhostMember",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="GhostMember",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} GhostMember/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
-        {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]))` }}
-        interval {{ printf "%.0f" .Value }}{{ end }}
-      over: '{{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared'
-      runbook_url: /runbooks/GhostMember
-      summary: '{{ $labels.cluster }}: member {{ $labels.node }} has not responded for an hour. Remove it if it no longer exists'
   - alert: DomainNotTolerated
     expr: |-
       gjallarhorn:alert:value{alertname="DomainNotTolerated",severity="info"}
@@ -585,24 +517,6 @@ groups:
       over: '{{ $labels.cluster }}: failure domain alert cleared'
       runbook_url: /runbooks/DomainNotTolerated
       summary: '{{ $labels.cluster }}: losing one failure domain stops the cluster, it has too many voters. Spread them'
-  - alert: CertExpiring
-    expr: |-
-      gjallarhorn:alert:value{alertname="CertExpiring",severity="warning"}
-      and gjallarhorn:alert:lasted{alertname="CertExpiring",severity="warning"} >= 3600
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: '{{ if eq $labels.file "cluster.crt" }}Renew it by hand, as the runbook says: `microk8s refresh-certs` does not do it. {{- else }}Renew it on every node: `microk8s refresh-certs -e {{ $labels.file }}`.{{ end }}'
-      description: All nodes have the same certificate, so they all stop talking to each other in the same minute.
-      evidence: |-
-        {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="CertExpiring",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="CertExpiring",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="CertExpiring",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} CertExpiring/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
-        {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]))` }}
-        interval {{ printf "%.0f" .Value }}{{ end }}
-      over: '{{ $labels.cluster }}: {{ $labels.file }}, certificate expiry alert cleared'
-      runbook_url: /runbooks/CertExpiring
-      summary: '{{ $labels.cluster }}: {{ $labels.file }} {{ if lt $value 0.0 }}has expired, nodes reject each other {{- else }}expires in {{ $value }} days, then nodes reject each other{{ end }}. See the runbook'
   - alert: CertMismatch
     expr: |-
       gjallarhorn:alert:value{alertname="CertMismatch",severity="warning"}

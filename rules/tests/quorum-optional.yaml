@@ -176,37 +176,6 @@ tests:
               description: "The node is running, but the leader does not list it as a member."
               runbook_url: /runbooks/RemovedNodeRunning
 
-  - name: a member that is only a name
-    interval: 1m
-    input_series:
-      - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="5",address="10.0.0.5:19001",node="pi-5",role="spare"}
-        values: 1x100
-      - series: quorum_peer_up{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",peer="10.0.0.5:19001",node="pi-5"}
-        values: 0x100
-      - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="2",address="10.0.0.2:19001",node="pi-2",role="voter"}
-        values: 1x100
-      - series: quorum_peer_up{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",peer="10.0.0.2:19001",node="pi-2"}
-        values: 0x100
-      - series: quorum_member_info{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",member="4",address="10.0.0.4:19001",node="pi-4",role="spare"}
-        values: 1x100
-      - series: quorum_peer_up{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",peer="10.0.0.4:19001",node="pi-4"}
-        values: 1x100
-    alert_rule_test:
-      - {alertname: GhostMember, eval_time: 59m, exp_alerts: []}
-      - alertname: GhostMember
-        eval_time: 1h5m
-        exp_alerts:
-          - exp_labels: {severity: warning, cluster: microk8s, node: pi-5}
-            exp_annotations:
-              evidence: "fault 3900 3900 GhostMember/warning/microk8s/pi-5\ninterval 60"
-              summary: "microk8s: member pi-5 has not responded for an hour. Remove it if it no longer exists"
-              over: "microk8s: member pi-5, not responding alert cleared"
-              action: "If the node is gone for good, run on another one: `microk8s remove-node pi-5 --force`."
-              description: >-
-                The member list has a spare that never responds: a node that was reinstalled, or switched off without
-                leaving.
-              runbook_url: /runbooks/GhostMember
-
   - name: failure domains that are set, and ones that are not
     interval: 1m
     input_series:
@@ -235,37 +204,6 @@ tests:
                 survive the loss of one.
               description: "Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails."
               runbook_url: /runbooks/DomainNotTolerated
-
-  - name: certificates that end
-    interval: 1m
-    input_series:
-      - series: quorum_certificate_not_after_timestamp_seconds{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",file="cluster.crt"}
-        values: 1735200x100
-      - series: quorum_certificate_not_after_timestamp_seconds{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",file="ca.crt"}
-        values: 34560000x100
-      - series: quorum_certificate_not_after_timestamp_seconds{job="gjallarhorn-exporter",instance="pi-1",cluster="microk8s",backend="dqlite",file="server.crt"}
-        values: -100x100
-    alert_rule_test:
-      - {alertname: CertExpiring, eval_time: 50m, exp_alerts: []}
-      - alertname: CertExpiring
-        eval_time: 1h5m
-        exp_alerts:
-          - exp_labels: {severity: warning, cluster: microk8s, file: cluster.crt}
-            exp_annotations:
-              evidence: "fault 3900 3900 CertExpiring/warning/microk8s/cluster.crt\ninterval 60"
-              summary: "microk8s: cluster.crt expires in 20 days, then nodes reject each other. See the runbook"
-              over: "microk8s: cluster.crt, certificate expiry alert cleared"
-              action: "Renew it by hand, as the runbook says: `microk8s refresh-certs` does not do it."
-              description: "All nodes have the same certificate, so they all stop talking to each other in the same minute."
-              runbook_url: /runbooks/CertExpiring
-          - exp_labels: {severity: warning, cluster: microk8s, file: server.crt}
-            exp_annotations:
-              evidence: "fault 3900 3900 CertExpiring/warning/microk8s/server.crt\ninterval 60"
-              summary: "microk8s: server.crt has expired, nodes reject each other. See the runbook"
-              over: "microk8s: server.crt, certificate expiry alert cleared"
-              action: "Renew it on every node: `microk8s refresh-certs -e server.crt`."
-              description: "All nodes have the same certificate, so they all stop talking to each other in the same minute."
-              runbook_url: /runbooks/CertExpiring
 
   - name: one node with another certificate
     interval: 1m

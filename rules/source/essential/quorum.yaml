@@ -9,10 +9,39 @@
 #   rules/inhibitions.yaml keeps only the one that names the node.
 # - `clears_after`: a cluster in trouble may look well for the seconds between two elections.
 # - `nodes` lets the router hold an alert back while all voters that it is about are under maintenance.
+# - Every MicroK8s is called `microk8s` until somebody names it. SeparateCluster finds the clusters that share a name, and comes
+#   first because other rules read its result.
 # - A spare holds no log by design: it is never behind and never frozen.
 groups:
   - name: gjallarhorn-quorum
     terms:
+      separate: gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+      # Leaves out a node that is a cluster of its own beside a larger one.
+      without_unjoined: |-
+        unless on (job, instance) (
+          ${separate}
+          and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) ${separate})
+        )
+      # The exporters whose cluster has one member and no worker.
+      alone: |-
+        sum by (job, instance, cluster) (max by (job, instance, cluster, role, node) (quorum_members or quorum_worker_info)) == 1
+        and on (job, instance) quorum_members
+      # The clusters of several nodes, each by the certificate that its members share. A node that is switched off still counts.
+      clusters: |-
+        count by (cluster, fingerprint) (group by (cluster, fingerprint, instance) (
+          quorum_certificate_info
+          or last_over_time(quorum_certificate_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_certificate_info)
+        )) > 1
+      # In a text: leaves out the exporters whose cluster can write.
+      in_trouble: unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1)
+      # In a text: what a sample of quorum_member_down_cause says about its node.
+      cause: >-
+        {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address
+        {{- else if eq . "log_gap" }}has a gap in its log
+        {{- else if eq . "disk_full" }}has a full disk
+        {{- else if eq . "certificate_expired" }}has an expired cluster.crt
+        {{- else if eq . "low_memory" }}has too little memory
+        {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}
       # The exporters on spares. An exporter of an earlier release does not say what its own node is, and is found by its name.
       without_spares: |-
         unless on (job, instance) quorum_own_member_info{role="spare"} == 1
@@ -33,33 +62,95 @@ groups:
             "node", "$1", "instance", "([^:]+).*"
           )
           ${without_spares}
+          ${without_unjoined}
         )
     rules:
+      - alert: SeparateCluster
+        # Without `instance` it is about several clusters of several nodes.
+        for: 15m
+        expr: |-
+          ${alone}
+          and on (cluster) count by (cluster) (group by (cluster, node) (quorum_own_member_info)) > 1
+          or
+          count by (cluster) (
+            ${clusters}
+          ) > 1
+        # The other nodes may only be switched off.
+        while: |-
+          ${alone}
+          and on (cluster) (last_over_time(quorum_own_member_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_members))
+        identity: [job, instance, cluster]
+        healthy: |-
+          quorum_members and on (job, instance) quorum_own_member_info
+          or quorum_worker_info
+          or group by (cluster) (quorum_certificate_info)
+        # Its cluster has another name now.
+        removed: on (job, instance) (quorum_members unless on (job, instance, cluster) ${open})
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}:
+            {{ with $labels.instance }}{{ stripPort . }} is a cluster of its own. Let it join, or give its cluster another name
+            {{- else }}{{ $value }} clusters have this name, one hides the faults of another. Give each its own{{ end }}
+          over: >-
+            {{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}, {{ end }}separate cluster alert cleared
+          action: >-
+            To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set
+            `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
+          description: >-
+            Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
+          runbook_url: /runbooks/SeparateCluster
+
       - alert: QuorumLost
         # Five minutes: a reboot or an automatic update of the only voter of a small cluster ends by itself. Pods keep running.
         for: 5m
         clears_after: 30s
         expr: |-
-          max by (cluster) (quorum_margin) < 0
+          max by (cluster) (
+            quorum_margin
+            ${without_unjoined}
+          ) < 0
           or on (cluster)
-          max by (cluster) (quorum_leader_confirmed) == 0
+          max by (cluster) (
+            quorum_leader_confirmed
+            ${without_unjoined}
+          ) == 0
+          # Of several clusters with this name, the worst.
+          or on (cluster)
+          min by (cluster) (
+            max by (cluster, fingerprint) (
+              quorum_margin * on (job, instance) group_left (fingerprint) topk by (job, instance) (1, quorum_certificate_info)
+              ${without_unjoined}
+            )
+            and on (cluster, fingerprint) (
+              ${clusters}
+              or quorum_certificate_info and on (job, instance) ${separate}
+            )
+          ) < 0
         identity: [cluster]
-        healthy: quorum_margin and on (cluster) quorum_leader_confirmed
+        healthy: |-
+          quorum_margin and on (cluster) quorum_leader_confirmed
+          ${without_unjoined}
         labels:
           severity: critical
         annotations:
           summary: >-
             {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
+            {{ $causes := query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
             {{ $labels.cluster }}:
-            {{- if query (printf `max(quorum_margin{cluster=%q}) < 0` $labels.cluster) }} no quorum{{ else }} no leader{{ end -}}
+            {{- if lt $value 0.0 }} no quorum{{ else }} no leader{{ end -}}
             , nothing can be changed
-            {{- range query (printf `max(quorum_voters_effective{cluster=%q})` $labels.cluster) }} ({{ .Value }} of
-            {{- range query (printf `max(quorum_voters{cluster=%q})` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }}
-            {{- with $behind }}. Restart MicroK8s on {{ (first .).Labels.node }}{{ end }}
+            {{- range query (printf `max(quorum_voters_effective{cluster=%q} ${in_trouble})` $labels.cluster) }} ({{ .Value }} of
+            {{- range query (printf `max(quorum_voters{cluster=%q} ${in_trouble})` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }}
+            {{- with $behind }}. Restart MicroK8s on {{ (first .).Labels.node }}
+            {{- else }}{{ with $causes }}{{ with first . }}. {{ .Labels.node }} ${cause}{{ end }}{{ end }}{{ end }}
           over: >-
             {{ $labels.cluster }}: lost quorum alert cleared
           action: >-
-            Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`.
+            {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
+            A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
+            {{- else }}Start the nodes that are down, one by one.{{ end }} Do not run `microk8s leave`, `remove-node` or `reset`.
           description: >-
             Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
           runbook_url: /runbooks/QuorumLost
@@ -83,13 +174,16 @@ groups:
             {{ $full := query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster) | sortByLabel "instance" -}}
             {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             {{ $labels.cluster }}: one more failure stops the cluster
-            {{- if $down }} ({{ (first $down).Labels.node }} is down)
+            {{- if $down }} ({{ (first $down).Labels.node }}
+            {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node) }}{{ with first . }}${cause}{{ end }}{{ else }}is down{{ end }})
             {{- else if $full }} ({{ stripPort (first $full).Labels.instance }} cannot write){{ end -}}
             . {{ if and $behind (not $down) }}Restart MicroK8s on {{ (first $behind).Labels.node }}, no other node{{ else }}Do not restart any node{{ end }}
           over: >-
             {{ $labels.cluster }}: lost HA alert cleared
           action: >-
-            Bring back the node that is named: `microk8s start` there. Before you restart any other node, run
+            {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
+            A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
+            {{- else }}Bring back the node that is named: `microk8s start` there.{{ end }} Before you restart any other node, run
             `gjallarhorn-exporter safe-to-stop NODE`.
           description: >-
             Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
@@ -103,7 +197,15 @@ groups:
         expr: |-
           max by (cluster) (quorum_ha) == 0
           and on (cluster) max by (cluster) (quorum_voters) < 3
-          and on (cluster) max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2
+          and on (cluster) (
+            max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2
+            or quorum_worker_info
+          )
+        # A worker may only be switched off.
+        while: |-
+          max by (cluster) (quorum_ha) == 0
+          and on (cluster) max by (cluster) (quorum_voters) < 3
+          and on (cluster) (last_over_time(quorum_worker_info[1d]) unless on (cluster, node) quorum_own_member_info)
         identity: [cluster]
         healthy: quorum_ha and on (cluster) quorum_voters and on (cluster) quorum_members
         labels:
@@ -112,13 +214,18 @@ groups:
           summary: >-
             {{ $why := query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster) | sortByLabel "reason" -}}
             {{ $members := query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster) -}}
-            {{ $labels.cluster }}: HA is off, one failure stops the cluster.
+            {{ $workers := printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster -}}
+            {{ $few := printf `(max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster -}}
+            {{ $nodes := query (printf `%s + %s` $workers $few) -}}
+            {{ $labels.cluster }}: HA is off
+            {{- if $nodes }}: {{ query $workers | first | value }} of {{ $nodes | first | value }} nodes joined as workers. It needs 3 that join without --worker
+            {{- else }}, one failure stops the cluster.
             {{- with $why }}{{ with (first .).Labels.reason }}
             {{- if eq . "too_few_members" }}{{ with $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third
             {{- else if eq . "voters_not_promoted" }}{{ with $members }} {{ (first .).Value }} nodes{{ end }}, fewer than 3 voters. See the runbook
             {{- else if eq . "addon_disabled" }} Enable the ha-cluster addon
             {{- else if eq . "low_memory_guard" }} A node has too little memory for dqlite
-            {{- else }} Reason: {{ reReplaceAll "_" " " . }}{{ end }}{{ end }}{{ else }} Run gjallarhorn-exporter explain quorum{{ end }}
+            {{- else }} Reason: {{ reReplaceAll "_" " " . }}{{ end }}{{ end }}{{ else }} Run gjallarhorn-exporter explain quorum{{ end }}{{ end }}
           over: >-
             {{ $labels.cluster }}: HA off alert cleared
           action: >-
@@ -187,6 +294,72 @@ groups:
           nodes: >-
             {{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}
 
+      - alert: GhostMember
+        # With four nodes a dead voter becomes a spare within a minute, and the alerts about voters do not see it. Two minutes later
+        # than ExporterDown, which explains it by `instance` if the whole host is down.
+        for: 12m
+        expr: |-
+          label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
+          and on (cluster, node) quorum_member_info{role!="voter"} == 1
+        while: |-
+          label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
+          and on (cluster, node) quorum_member_info
+        identity: [cluster, node]
+        healthy: quorum_peer_up and on (cluster, node) quorum_member_info
+        removed: |-
+          on (cluster) quorum_member_info
+          unless on (cluster, node) quorum_member_info
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: member {{ $labels.node }}
+            {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
+            is down, it {{ with first . }}${cause}{{ end }}. See the runbook
+            {{- else }}has not responded for ${for}. Start it, or remove it if it no longer exists{{ end }}
+          over: >-
+            {{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared
+          action: >-
+            On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one:
+            `microk8s remove-node {{ $labels.node }} --force`.
+          description: >-
+            A member without a vote is not responding. It cannot take the place of a voter that fails.
+          runbook_url: /runbooks/GhostMember
+
+      - alert: CertExpiring
+        # Two of them last one year. One alert for each file, which names its nodes.
+        numbers: {days: 30}
+        for: 1h
+        expr: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < ${days}
+        identity: [cluster, file]
+        healthy: |-
+          quorum_certificate_not_after_timestamp_seconds
+          # A node that is switched off still has its certificate. One that became a worker no longer uses it.
+          unless on (cluster, file) (
+            last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + ${days} * 86400
+            unless on (instance) quorum_certificate_not_after_timestamp_seconds
+          )
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $nodes := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q,file=%q}) < time() + ${days} * 86400` $labels.cluster $labels.file) -}}
+            {{ $labels.cluster }}: {{ $labels.file }}
+            {{- with $nodes }}{{ if eq (len .) 1 }} on {{ stripPort (first .).Labels.instance }}{{ else }} on {{ len . }} nodes{{ end }}{{ end }}
+            {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value }} days{{ end }}. Renew it
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.file }}, certificate expiry alert cleared
+          action: >-
+            {{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q,file=%q}) < time() + ${days} * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
+            On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}:
+            {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+            {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
+          description: >-
+            {{ if eq $labels.file "cluster.crt" }}All members have this certificate, so they all reject each other from the same minute on.
+            {{- else if eq $labels.file "front-proxy-client.crt" }}Without it, `kubectl top` and other extensions of the API fail.
+            {{- else }}Without it, parts of Kubernetes reject each other.{{ end }}
+          runbook_url: /runbooks/CertExpiring
+
       - alert: VoterLagging
         # It answers on the network as if nothing were wrong; only its disk shows it. The value is the number of log entries it
         # is behind, -1 if it cannot write at all.
@@ -200,11 +373,15 @@ groups:
             floor(
               max by (cluster) (
                 ${index_now}
+                unless on (job, instance) ${separate}
               )
               - on (cluster) group_right () (
                 ${index_now}
+                unless on (job, instance) ${separate}
               )
-            ) > ${entries},
+            ) > ${entries}
+            # The logs of different clusters cannot be compared.
+            unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""},
             "node", "$1", "instance", "([^:]+).*"
           )
           ${without_spares}

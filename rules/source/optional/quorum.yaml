@@ -7,6 +7,10 @@ groups:
       member_gone: |-
         on (cluster) quorum_member_info
         unless on (cluster, node) quorum_member_info
+      # Each cluster has its own leader and certificate. SeparateCluster of the essential rules finds those that share a name.
+      one_cluster: |-
+        unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+        unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}
     rules:
       # For four nodes or more: a standby that is not promoted usually has a different certificate.
       - alert: VoterNotPromoted
@@ -60,7 +64,10 @@ groups:
       - alert: SplitView
         for: 30s
         expr: |-
-          count by (cluster) (count by (cluster, member) (quorum_leader_info)) > 1
+          count by (cluster) (count by (cluster, member) (
+            quorum_leader_info
+            ${one_cluster}
+          )) > 1
           or on (cluster)
           max by (cluster) (quorum_leaders_claimed) > 1
         identity: [cluster]
@@ -149,32 +156,6 @@ groups:
             The node is running, but the leader does not list it as a member.
           runbook_url: /runbooks/RemovedNodeRunning
 
-      # For those who reinstall nodes: a member that no longer exists makes every count wrong.
-      - alert: GhostMember
-        for: 1h
-        expr: |-
-          max by (cluster, node) (quorum_peer_up) == 0
-          and on (cluster, node)
-          max by (cluster, node) (quorum_member_info{role="spare"}) == 1
-        while: |-
-          max by (cluster, node) (quorum_peer_up) == 0
-          and on (cluster, node) quorum_member_info
-        identity: [cluster, node]
-        healthy: quorum_peer_up and on (cluster, node) quorum_member_info
-        removed: ${member_gone}
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            {{ $labels.cluster }}: member {{ $labels.node }} has not responded for ${for}. Remove it if it no longer exists
-          over: >-
-            {{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared
-          action: >-
-            If the node is gone for good, run on another one: `microk8s remove-node {{ $labels.node }} --force`.
-          description: >-
-            The member list has a spare that never responds: a node that was reinstalled, or switched off without leaving.
-          runbook_url: /runbooks/GhostMember
-
       # For those who set failure domains: one of them holds too many voters.
       - alert: DomainNotTolerated
         for: 15m
@@ -199,38 +180,14 @@ groups:
             Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails.
           runbook_url: /runbooks/DomainNotTolerated
 
-      # For everybody whose cluster outlives its certificates: `microk8s refresh-certs` does not renew cluster.crt.
-      - alert: CertExpiring
-        numbers: {days: 30}
-        for: 1h
-        expr: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < ${days}
-        identity: [cluster, file]
-        healthy: |-
-          quorum_certificate_not_after_timestamp_seconds
-          # A node that is switched off still has its certificate.
-          unless on (cluster, file) (
-            last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + ${days} * 86400
-            unless on (instance, file) quorum_certificate_not_after_timestamp_seconds
-          )
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            {{ $labels.cluster }}: {{ $labels.file }} {{ if lt $value 0.0 }}has expired, nodes reject each other
-            {{- else }}expires in {{ $value }} days, then nodes reject each other{{ end }}. See the runbook
-          over: >-
-            {{ $labels.cluster }}: {{ $labels.file }}, certificate expiry alert cleared
-          action: >-
-            {{ if eq $labels.file "cluster.crt" }}Renew it by hand, as the runbook says: `microk8s refresh-certs` does not do it.
-            {{- else }}Renew it on every node: `microk8s refresh-certs -e {{ $labels.file }}`.{{ end }}
-          description: >-
-            All nodes have the same certificate, so they all stop talking to each other in the same minute.
-          runbook_url: /runbooks/CertExpiring
-
       # For those who replace certificates by hand: one node still has the old one.
       - alert: CertMismatch
         for: 10m
-        expr: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info)) > 1
+        expr: |-
+          count by (cluster) (count by (cluster, fingerprint) (
+            quorum_certificate_info
+            ${one_cluster}
+          )) > 1
         identity: [cluster]
         healthy: |-
           quorum_certificate_info
