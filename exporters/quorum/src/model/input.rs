@@ -118,17 +118,6 @@ impl LocalNode {
     }
 }
 
-/// A reason outside the datastore why no node should be stopped now.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Objection {
-    /// The name of the node that it is about, which itself may be stopped; empty if it is about none.
-    pub node: String,
-    /// Whether it makes a yes a "no". Otherwise it makes it "cannot tell".
-    pub is_certain: bool,
-    /// The reason and what to do, as part of a sentence.
-    pub reason: String,
-}
-
 /// What the status of the cluster is computed from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Input {
@@ -146,8 +135,6 @@ pub struct Input {
     pub down_causes: BTreeMap<String, DownCause>,
     /// The workers by their names in lower case, each with its address if that is known.
     pub workers: BTreeMap<String, Option<IpAddr>>,
-    /// Reasons outside the datastore why no node should be stopped.
-    pub objections: Vec<Objection>,
     /// What the other exporters can reach.
     pub reachability: Vec<Reachability>,
     /// Members whose stop was approved and that were not seen down since, with the time since the approval.

@@ -18,12 +18,12 @@ pub mod input;
 pub mod node_kind;
 pub mod node_names;
 pub mod safe_to_stop;
-mod stop_outside;
 pub mod voter_status;
+mod workers;
 
 pub use cluster_status::{ClusterStatus, SafeToStop, StopAdvice};
 pub use cluster_view::ClusterView;
-pub use input::{Disk, Input, LocalNode, Member, Objection, Peer, PeerAnswer, Reachability};
+pub use input::{Disk, Input, LocalNode, Member, Peer, PeerAnswer, Reachability};
 pub use node_kind::NodeKind;
 pub use voter_status::{Uncertainty, VoterFault, VoterStatus};
 
@@ -34,7 +34,7 @@ pub fn assess(input: &Input) -> ClusterStatus {
     cluster.ha_reason = cluster_status::ha_reason(&cluster, input);
     cluster.advice = safe_to_stop::advise_all(&cluster, input);
     cluster.safe_to_change = safe_to_stop::safe_to_change(&cluster, input);
-    stop_outside::add(&mut cluster, input);
+    workers::add(&mut cluster, input);
     cluster
 }
 

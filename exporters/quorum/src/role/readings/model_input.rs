@@ -35,7 +35,6 @@ impl Readings {
                 .collect(),
             down_causes: self.down_causes(now, config),
             workers: self.known_workers(now),
-            objections: Vec::new(),
             peers: probes.into_iter().flat_map(|reading| &reading.value).map(peer).collect(),
             cluster_yaml: cluster_yaml.map(|file| file.members.clone()),
             disks,

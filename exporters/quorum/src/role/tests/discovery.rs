@@ -4,7 +4,6 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::snap::Snap;
 use super::*;
-use crate::model::{Objection, SafeToStop, assess};
 use crate::source::cluster_secret::ClusterSecret;
 use crate::source::peer_exporters::Discovery;
 use fake_cluster::{serve, serve_bytes};
@@ -119,20 +118,6 @@ fn a_member_says_yes_for_a_worker_but_never_for_a_member_of_that_name() {
     role.run_all(at(601));
     assert_eq!(role.safe_to_stop("pi-4", at(601)).0, 503);
     assert_eq!(with_workers(&cluster, &config(), &["pi-2"]).safe_to_stop("pi-2", at(0)).0, 503);
-}
-
-#[test]
-fn an_objection_takes_back_every_yes_but_that_of_its_own_node() {
-    let mut cluster = FakeCluster::three();
-    (1..3).for_each(|number| cluster.exporter(number, |_| ()));
-    let role = with_workers(&cluster, &cluster.config(), &["pi-4"]);
-    role.run_all(at(3));
-    let mut input = role.role.shared.assessment().unwrap().input.clone();
-    input.objections.push(Objection { node: "pi-3".into(), is_certain: true, reason: "pi-3 is busy".into() });
-    let advice = assess(&input).advice;
-    let answers: Vec<_> = advice.iter().map(|one| one.safe_to_stop).collect();
-    assert_eq!(answers, [SafeToStop::No, SafeToStop::No, SafeToStop::Yes, SafeToStop::No]);
-    assert_eq!(advice[0].sentence, "No, do not stop pi-1: pi-3 is busy.");
 }
 
 #[test]

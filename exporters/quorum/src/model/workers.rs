@@ -1,11 +1,11 @@
-//! What `safe-to-stop` takes from outside the datastore: workers, which it does not need, and objections to a yes.
+//! The workers. The datastore does not need them, so each may be stopped.
 
 use super::cluster_status::{ClusterStatus, SafeToStop, StopAdvice};
 use super::input::{Input, Member};
 use super::node_names::host;
 use crate::parse::wire::Role;
 
-/// Adds the answers for workers, and takes back each yes to which there is an objection.
+/// Adds the workers, and the answer for each.
 pub(super) fn add(cluster: &mut ClusterStatus, input: &Input) {
     cluster.workers = workers(cluster, input);
     // A member whose name is unknown may have the name that a worker claims.
@@ -13,15 +13,6 @@ pub(super) fn add(cluster: &mut ClusterStatus, input: &Input) {
     if cluster.view.members.iter().all(is_named) {
         cluster.advice.retain(|advice| !cluster.workers.iter().any(|name| name.eq_ignore_ascii_case(&advice.node)));
         cluster.advice.extend(cluster.workers.iter().map(|name| worker_advice(name)));
-    }
-    for advice in cluster.advice.iter_mut().filter(|advice| advice.safe_to_stop == SafeToStop::Yes) {
-        let others = input.objections.iter().filter(|objection| !objection.node.eq_ignore_ascii_case(&advice.node));
-        let Some(objection) = others.min_by_key(|objection| !objection.is_certain) else { continue };
-        let (node, reason) = (&advice.node, &objection.reason);
-        (advice.safe_to_stop, advice.sentence) = match objection.is_certain {
-            true => (SafeToStop::No, format!("No, do not stop {node}: {reason}.")),
-            false => (SafeToStop::CannotTell, format!("Cannot tell whether {node} can be stopped: {reason}.")),
-        };
     }
 }
 
