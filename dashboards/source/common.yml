@@ -49,6 +49,9 @@ terms:
   responds: up{job=~".*gjallarhorn-exporter.*|.*node.*"} or 0 * group by (job, instance) (@down(.*))
   others_down: 3 * group by (instance, what) (label_join(%1 == 0, "what", "", "job"))
 
+  # The series %1 without those of nodes that are a cluster of their own.
+  joined: '%1 unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}'
+
   # Alerts. The rule files of earlier releases have no `gjallarhorn:alert:state`; then no alert is shown as "no data".
 
   firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}

@@ -11,7 +11,7 @@ rows:
     panels:
       - kind: stat
         title: The cluster
-        about: Whether one more voter may fail now. If one exporter sees a quorum, there is one.
+        about: Whether one more voter may fail now. If one exporter sees a quorum, there is one. Nodes that have not joined are left out.
         words:
           0: No quorum red
           1: No leader red
@@ -21,9 +21,9 @@ rows:
         known: "quorum_voters{@}"
         ask:
           - expr: >-
-              0 * group by (cluster) (max by (cluster) (quorum_margin{@}) < 0)
-              or 1 + (max by (cluster) (quorum_leader_confirmed{@}) == 0)
-              or 2 + max by (cluster) (quorum_ha{@})
+              0 * group by (cluster) (max by (cluster) (@joined(quorum_margin{@})) < 0)
+              or 1 + (max by (cluster) (@joined(quorum_leader_confirmed{@})) == 0)
+              or 2 + max by (cluster) (@joined(quorum_ha{@}))
             legend: "{{cluster}}"
       - kind: table
         title: Members

@@ -343,3 +343,24 @@ tests:
               action: "On pi-2: `sudo microk8s refresh-certs -e front-proxy-client.crt`, one node at a time."
               description: "Without it, `kubectl top` and other extensions of the API fail."
               runbook_url: /runbooks/CertExpiring
+
+  - name: nothing is written although the disk has space
+    interval: 1m
+    input_series:
+      - {series: 'quorum_raft_last_index{job="e",instance="pi-1",cluster="microk8s"}', values: 900x10}
+      - {series: 'quorum_leader_confirmed{job="e",instance="pi-1",cluster="microk8s"}', values: 1x10}
+      - {series: 'quorum_voters{job="e",instance="pi-1",cluster="microk8s"}', values: 1x10}
+      - {series: 'quorum_store_writable{job="e",instance="pi-1",cluster="microk8s"}', values: 1x10}
+      - {series: 'quorum_own_member_info{job="e",instance="pi-1",cluster="microk8s",node="pi-1",role="voter"}', values: 1x10}
+    alert_rule_test:
+      - alertname: StoreFrozen
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: microk8s}
+            exp_annotations:
+              evidence: "fault 300 300 StoreFrozen/critical/microk8s\ninterval 60"
+              summary: "microk8s: nothing is stored, although all voters have space. Check that Kubernetes runs"
+              over: "microk8s: frozen datastore alert cleared"
+              action: "On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`."
+              description: "The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write, or Kubernetes does not run."
+              runbook_url: /runbooks/StoreFrozen

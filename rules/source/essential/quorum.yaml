@@ -34,6 +34,15 @@ groups:
         )) > 1
       # In a text: leaves out the exporters whose cluster can write.
       in_trouble: unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1)
+      # In a text: whether every voter is seen to be able to write. Then it may be Kubernetes that has stopped writing.
+      all_writable: >-
+        query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} ${without_separate})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)
+      without_separate: unless on (job, instance) ${separate}
+      # In a text: the nodes on which the certificate of the alert ends soon.
+      expiring: >-
+        query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + ${days} * 86400` $labels.cluster $labels.file)
+      # In a text: the number of workers. One that is switched off still counts.
+      workers: count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))
       # In a text: what a sample of quorum_member_down_cause says about its node.
       cause: >-
         {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address
@@ -214,11 +223,9 @@ groups:
           summary: >-
             {{ $why := query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster) | sortByLabel "reason" -}}
             {{ $members := query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster) -}}
-            {{ $workers := printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster -}}
-            {{ $few := printf `(max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster -}}
-            {{ $nodes := query (printf `%s + %s` $workers $few) -}}
+            {{ $nodes := query (printf `${workers} + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster) -}}
             {{ $labels.cluster }}: HA is off
-            {{- if $nodes }}: {{ query $workers | first | value }} of {{ $nodes | first | value }} nodes joined as workers. It needs 3 that join without --worker
+            {{- if $nodes }}: {{ query (printf `${workers}` $labels.cluster) | first | value }} of {{ $nodes | first | value }} nodes joined as workers. It needs 3 that join without --worker
             {{- else }}, one failure stops the cluster.
             {{- with $why }}{{ with (first .).Labels.reason }}
             {{- if eq . "too_few_members" }}{{ with $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third
@@ -343,14 +350,14 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $nodes := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q,file=%q}) < time() + ${days} * 86400` $labels.cluster $labels.file) -}}
+            {{ $nodes := ${expiring} -}}
             {{ $labels.cluster }}: {{ $labels.file }}
             {{- with $nodes }}{{ if eq (len .) 1 }} on {{ stripPort (first .).Labels.instance }}{{ else }} on {{ len . }} nodes{{ end }}{{ end }}
             {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value }} days{{ end }}. Renew it
           over: >-
             {{ $labels.cluster }}: {{ $labels.file }}, certificate expiry alert cleared
           action: >-
-            {{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q,file=%q}) < time() + ${days} * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
+            {{ with ${expiring} | sortByLabel "instance" -}}
             On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}:
             {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
             {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
@@ -373,11 +380,11 @@ groups:
             floor(
               max by (cluster) (
                 ${index_now}
-                unless on (job, instance) ${separate}
+                ${without_separate}
               )
               - on (cluster) group_right () (
                 ${index_now}
-                unless on (job, instance) ${separate}
+                ${without_separate}
               )
             ) > ${entries}
             # The logs of different clusters cannot be compared.
@@ -428,17 +435,21 @@ groups:
         annotations:
           summary: >-
             {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-            {{ $labels.cluster }}: datastore accepts no writes, the Kubernetes API hangs.
-            {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}
+            {{ $labels.cluster }}:
+            {{- if and (not $behind) (${all_writable}) }} nothing is stored, although all voters have space. Check that Kubernetes runs
+            {{- else }} datastore accepts no writes, the Kubernetes API hangs.
+            {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}{{ end }}
           over: >-
             {{ $labels.cluster }}: frozen datastore alert cleared
           action: >-
             {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer
             stores the last write, most often since its disk was full for a moment.
+            {{- else }}{{ if ${all_writable} -}}
+            On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.
             {{- else -}}
             Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.
-            {{- end }}
+            {{- end }}{{ end }}
           description: >-
-            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write.
+            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if ${all_writable} }}, or Kubernetes does not run{{ end }}.
           runbook_url: /runbooks/StoreFrozen

@@ -3162,9 +3162,83 @@ spec:
         record: gjallarhorn:alert:open
       - expr: |-
           label_replace(label_join(
-            max by (cluster) (quorum_margin) < 0
+            sum by (job, instance, cluster) (max by (job, instance, cluster, role, node) (quorum_members or quorum_worker_info)) == 1
+            and on (job, instance) quorum_members
+            and on (cluster) count by (cluster) (group by (cluster, node) (quorum_own_member_info)) > 1
+            or
+            count by (cluster) (
+              count by (cluster, fingerprint) (group by (cluster, fingerprint, instance) (
+                quorum_certificate_info
+                or last_over_time(quorum_certificate_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_certificate_info)
+              )) > 1
+            ) > 1
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, cluster) (
+              sum by (job, instance, cluster) (max by (job, instance, cluster, role, node) (quorum_members or quorum_worker_info)) == 1
+              and on (job, instance) quorum_members
+              and on (cluster) (last_over_time(quorum_own_member_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_members))
+            )
+            and on (job, instance, cluster) (
+              gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="SeparateCluster",severity="warning"}[1d]) >= 900
+            ),
+            "alert_id", "/", "job", "instance", "cluster"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}
+            and on (job, instance, cluster) (
+              quorum_members and on (job, instance) quorum_own_member_info
+              or quorum_worker_info
+              or group by (cluster) (quorum_certificate_info)
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}
+            and on (job, instance) (quorum_members unless on (job, instance, cluster) gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: SeparateCluster
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            max by (cluster) (
+              quorum_margin
+              unless on (job, instance) (
+                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+              )
+            ) < 0
             or on (cluster)
-            max by (cluster) (quorum_leader_confirmed) == 0,
+            max by (cluster) (
+              quorum_leader_confirmed
+              unless on (job, instance) (
+                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+              )
+            ) == 0
+            # Of several clusters with this name, the worst.
+            or on (cluster)
+            min by (cluster) (
+              max by (cluster, fingerprint) (
+                quorum_margin * on (job, instance) group_left (fingerprint) topk by (job, instance) (1, quorum_certificate_info)
+                unless on (job, instance) (
+                  gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                  and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+                )
+              )
+              and on (cluster, fingerprint) (
+                count by (cluster, fingerprint) (group by (cluster, fingerprint, instance) (
+                  quorum_certificate_info
+                  or last_over_time(quorum_certificate_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_certificate_info)
+                )) > 1
+                or quorum_certificate_info and on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+              )
+            ) < 0,
             "alert_id", "/", "cluster"
           ), "alert_state", "fault", "", "")
           # Without the fault, an alert ends only if data shows health.
@@ -3176,6 +3250,10 @@ spec:
             )
             and on (cluster) (
               quorum_margin and on (cluster) quorum_leader_confirmed
+              unless on (job, instance) (
+                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+              )
             ),
             "alert_state", "clearing", "", ""
           )
@@ -3183,6 +3261,10 @@ spec:
             gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"}
             and on (cluster) (
               quorum_margin and on (cluster) quorum_leader_confirmed
+              unless on (job, instance) (
+                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+              )
             ),
             "alert_state", "healthy", "", ""
           )
@@ -3233,7 +3315,20 @@ spec:
           label_replace(label_join(
             max by (cluster) (quorum_ha) == 0
             and on (cluster) max by (cluster) (quorum_voters) < 3
-            and on (cluster) max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2,
+            and on (cluster) (
+              max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2
+              or quorum_worker_info
+            )
+            # Once the alert fires, this keeps it firing.
+            or on (cluster) (
+              max by (cluster) (quorum_ha) == 0
+              and on (cluster) max by (cluster) (quorum_voters) < 3
+              and on (cluster) (last_over_time(quorum_worker_info[1d]) unless on (cluster, node) quorum_own_member_info)
+            )
+            and on (cluster) (
+              gjallarhorn:alert:open{alertname="HaNotEnabled",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="HaNotEnabled",severity="warning"}[1d]) >= 900
+            ),
             "alert_id", "/", "cluster"
           ), "alert_state", "fault", "", "")
           # Without the fault, an alert ends only if data shows health.
@@ -3313,6 +3408,63 @@ spec:
         record: gjallarhorn:alert:observed
       - expr: |-
           label_replace(label_join(
+            label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
+            and on (cluster, node) quorum_member_info{role!="voter"} == 1
+            # Once the alert fires, this keeps it firing.
+            or on (cluster, node) (
+              label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
+              and on (cluster, node) quorum_member_info
+            )
+            and on (cluster, node) (
+              gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="GhostMember",severity="warning"}[1d]) >= 720
+            ),
+            "alert_id", "/", "cluster", "node"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
+            and on (cluster, node) (
+              quorum_peer_up and on (cluster, node) quorum_member_info
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
+            and on (cluster) quorum_member_info
+            unless on (cluster, node) quorum_member_info,
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: GhostMember
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
+            floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,
+            "alert_id", "/", "cluster", "file"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="CertExpiring",severity="warning"}
+            and on (cluster, file) (
+              quorum_certificate_not_after_timestamp_seconds
+              # A node that is switched off still has its certificate. One that became a worker no longer uses it.
+              unless on (cluster, file) (
+                last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400
+                unless on (instance) quorum_certificate_not_after_timestamp_seconds
+              )
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-quorum
+          alertname: CertExpiring
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
             label_replace(
               (quorum_store_writable == 0) - 1
               or
@@ -3322,14 +3474,18 @@ spec:
                     clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
                     or 0 * quorum_raft_last_index
                   )
+                  unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
                 )
                 - on (cluster) group_right () (
                   quorum_raft_last_index + (
                     clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
                     or 0 * quorum_raft_last_index
                   )
+                  unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
                 )
-              ) > 1024,
+              ) > 1024
+              # The logs of different clusters cannot be compared.
+              unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""},
               "node", "$1", "instance", "([^:]+).*"
             )
             unless on (job, instance) quorum_own_member_info{role="spare"} == 1
@@ -3381,6 +3537,10 @@ spec:
               )
               unless on (job, instance) quorum_own_member_info{role="spare"} == 1
               unless on (cluster, node) quorum_member_info{role="spare"} == 1
+              unless on (job, instance) (
+                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+              )
             ) == 0
             and on (cluster)
             max by (cluster) (quorum_leader_confirmed) == 1
@@ -3395,6 +3555,10 @@ spec:
                 )
                 unless on (job, instance) quorum_own_member_info{role="spare"} == 1
                 unless on (cluster, node) quorum_member_info{role="spare"} == 1
+                unless on (job, instance) (
+                  gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                  and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+                )
               ) == 0
             )
             and on (cluster) (
@@ -3420,6 +3584,10 @@ spec:
                 )
                 unless on (job, instance) quorum_own_member_info{role="spare"} == 1
                 unless on (cluster, node) quorum_member_info{role="spare"} == 1
+                unless on (job, instance) (
+                  gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                  and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+                )
               ) > 0
             ),
             "alert_state", "clearing", "", ""
@@ -3436,6 +3604,10 @@ spec:
                 )
                 unless on (job, instance) quorum_own_member_info{role="spare"} == 1
                 unless on (cluster, node) quorum_member_info{role="spare"} == 1
+                unless on (job, instance) (
+                  gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+                  and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+                )
               ) > 0
             ),
             "alert_state", "healthy", "", ""
@@ -3516,10 +3688,38 @@ spec:
         labels:
           alert_group: gjallarhorn-quorum
         record: gjallarhorn:alert:evaluated
+      - alert: SeparateCluster
+        annotations:
+          action: 'To let a node join: `microk8s add-node` on a member, and the printed
+            command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}`
+            in the exporter''s configuration on its nodes.'
+          description: Exporters report different clusters under one name. Most often a
+            new node has not joined yet, or an old one has left.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="SeparateCluster",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="SeparateCluster",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} SeparateCluster/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          over: '{{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}, {{
+            end }}separate cluster alert cleared'
+          runbook_url: /runbooks/SeparateCluster
+          summary: '{{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}
+            is a cluster of its own. Let it join, or give its cluster another name {{- else
+            }}{{ $value }} clusters have this name, one hides the faults of another. Give
+            each its own{{ end }}'
+        expr: |-
+          gjallarhorn:alert:value{alertname="SeparateCluster",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="SeparateCluster",severity="warning"} >= 900
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: QuorumLost
         annotations:
-          action: Start the nodes that are down, one by one. Do not run `microk8s leave`,
-            `remove-node` or `reset`.
+          action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})`
+            $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first
+            .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else
+            }}Start the nodes that are down, one by one.{{ end }} Do not run `microk8s leave`,
+            `remove-node` or `reset`.'
           description: Too few voters agree, or none of them is leader. Running pods keep
             running, but nothing can be started, moved or changed.
           evidence: |-
@@ -3529,13 +3729,22 @@ spec:
           over: '{{ $labels.cluster }}: lost quorum alert cleared'
           runbook_url: /runbooks/QuorumLost
           summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q})
-            == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if
-            query (printf `max(quorum_margin{cluster=%q}) < 0` $labels.cluster) }} no quorum{{
+            == 1` $labels.cluster) | sortByLabel "node" -}} {{ $causes := query (printf
+            `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster)
+            | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if lt $value 0.0 }} no quorum{{
             else }} no leader{{ end -}} , nothing can be changed {{- range query (printf
-            `max(quorum_voters_effective{cluster=%q})` $labels.cluster) }} ({{ .Value }}
-            of {{- range query (printf `max(quorum_voters{cluster=%q})` $labels.cluster)
-            }} {{ .Value }} voters{{ end }}){{ end }} {{- with $behind }}. Restart MicroK8s
-            on {{ (first .).Labels.node }}{{ end }}'
+            `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin
+            >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)
+            }} ({{ .Value }} of {{- range query (printf `max(quorum_voters{cluster=%q} unless
+            on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed
+            == 1))` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }} {{- with
+            $behind }}. Restart MicroK8s on {{ (first .).Labels.node }} {{- else }}{{ with
+            $causes }}{{ with first . }}. {{ .Labels.node }} {{ with .Labels.cause }}{{
+            if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap"
+            }}has a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else
+            if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq .
+            "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{
+            else }}is down{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="QuorumLost",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="QuorumLost",severity="critical"} >= 300
@@ -3545,8 +3754,11 @@ spec:
           severity: critical
       - alert: QuorumNoTolerance
         annotations:
-          action: 'Bring back the node that is named: `microk8s start` there. Before you
-            restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.'
+          action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})`
+            $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first
+            .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else
+            }}Bring back the node that is named: `microk8s start` there.{{ end }} Before
+            you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.'
           description: 'Just enough voters are left for a quorum. `microk8s status` still
             says "high-availability: yes".'
           evidence: |-
@@ -3566,11 +3778,17 @@ spec:
             (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster) | sortByLabel
             "instance" -}} {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q})
             == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: one more
-            failure stops the cluster {{- if $down }} ({{ (first $down).Labels.node }} is
-            down) {{- else if $full }} ({{ stripPort (first $full).Labels.instance }} cannot
-            write){{ end -}} . {{ if and $behind (not $down) }}Restart MicroK8s on {{ (first
-            $behind).Labels.node }}, no other node{{ else }}Do not restart any node{{ end
-            }}'
+            failure stops the cluster {{- if $down }} ({{ (first $down).Labels.node }} {{
+            with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster
+            (first $down).Labels.node) }}{{ with first . }}{{ with .Labels.cause }}{{ if
+            eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has
+            a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else if
+            eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory"
+            }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is
+            down{{ end }}{{ end }}{{ end }}{{ else }}is down{{ end }}) {{- else if $full
+            }} ({{ stripPort (first $full).Labels.instance }} cannot write){{ end -}} .
+            {{ if and $behind (not $down) }}Restart MicroK8s on {{ (first $behind).Labels.node
+            }}, no other node{{ else }}Do not restart any node{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="QuorumNoTolerance",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="QuorumNoTolerance",severity="critical"} >= 600
@@ -3593,15 +3811,21 @@ spec:
           summary: '{{ $why := query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"}
             == 1)` $labels.cluster) | sortByLabel "reason" -}} {{ $members := query (printf
             `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))`
-            $labels.cluster) -}} {{ $labels.cluster }}: HA is off, one failure stops the
-            cluster. {{- with $why }}{{ with (first .).Labels.reason }} {{- if eq . "too_few_members"
-            }}{{ with $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third
-            {{- else if eq . "voters_not_promoted" }}{{ with $members }} {{ (first .).Value
-            }} nodes{{ end }}, fewer than 3 voters. See the runbook {{- else if eq . "addon_disabled"
-            }} Enable the ha-cluster addon {{- else if eq . "low_memory_guard" }} A node
-            has too little memory for dqlite {{- else }} Reason: {{ reReplaceAll "_" " "
-            . }}{{ end }}{{ end }}{{ else }} Run gjallarhorn-exporter explain quorum{{ end
-            }}'
+            $labels.cluster) -}} {{ $nodes := query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d])
+            unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max
+            by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster)
+            -}} {{ $labels.cluster }}: HA is off {{- if $nodes }}: {{ query (printf `count(group
+            by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster,
+            node) quorum_member_info))` $labels.cluster) | first | value }} of {{ $nodes
+            | first | value }} nodes joined as workers. It needs 3 that join without --worker
+            {{- else }}, one failure stops the cluster. {{- with $why }}{{ with (first .).Labels.reason
+            }} {{- if eq . "too_few_members" }}{{ with $members }} It has {{ (first .).Value
+            }} nodes{{ end }}, add a third {{- else if eq . "voters_not_promoted" }}{{ with
+            $members }} {{ (first .).Value }} nodes{{ end }}, fewer than 3 voters. See the
+            runbook {{- else if eq . "addon_disabled" }} Enable the ha-cluster addon {{-
+            else if eq . "low_memory_guard" }} A node has too little memory for dqlite {{-
+            else }} Reason: {{ reReplaceAll "_" " " . }}{{ end }}{{ end }}{{ else }} Run
+            gjallarhorn-exporter explain quorum{{ end }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="HaNotEnabled",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="HaNotEnabled",severity="warning"} >= 900
@@ -3673,6 +3897,70 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: GhostMember
+        annotations:
+          action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the
+            node is gone for good, run on another one: `microk8s remove-node {{ $labels.node
+            }} --force`.'
+          description: A member without a vote is not responding. It cannot take the place
+            of a voter that fails.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="GhostMember",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="GhostMember",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="GhostMember",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} GhostMember/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          over: '{{ $labels.cluster }}: member {{ $labels.node }}, not responding alert
+            cleared'
+          runbook_url: /runbooks/GhostMember
+          summary: '{{ $labels.cluster }}: member {{ $labels.node }} {{ with query (printf
+            `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node)
+            -}} is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed"
+            }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{-
+            else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired"
+            }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little
+            memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{
+            end }}{{ end }}. See the runbook {{- else }}has not responded for 12 min. Start
+            it, or remove it if it no longer exists{{ end }}'
+        expr: |-
+          gjallarhorn:alert:value{alertname="GhostMember",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="GhostMember",severity="warning"} >= 720
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: CertExpiring
+        annotations:
+          action: '{{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q}
+            and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 *
+            86400` $labels.cluster $labels.file) | sortByLabel "instance" -}} On {{ range
+            $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{
+            end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$"
+            $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node
+            at a time. {{- else }}renew it as the runbook says. `microk8s refresh-certs`
+            alone is not enough.{{ end }}'
+          description: '{{ if eq $labels.file "cluster.crt" }}All members have this certificate,
+            so they all reject each other from the same minute on. {{- else if eq $labels.file
+            "front-proxy-client.crt" }}Without it, `kubectl top` and other extensions of
+            the API fail. {{- else }}Without it, parts of Kubernetes reject each other.{{
+            end }}'
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="CertExpiring",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="CertExpiring",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="CertExpiring",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} CertExpiring/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          over: '{{ $labels.cluster }}: {{ $labels.file }}, certificate expiry alert cleared'
+          runbook_url: /runbooks/CertExpiring
+          summary: '{{ $nodes := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q}
+            and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 *
+            86400` $labels.cluster $labels.file) -}} {{ $labels.cluster }}: {{ $labels.file
+            }} {{- with $nodes }}{{ if eq (len .) 1 }} on {{ stripPort (first .).Labels.instance
+            }}{{ else }} on {{ len . }} nodes{{ end }}{{ end }} {{ if lt $value 0.0 }}has
+            expired{{ else }}expires in {{ $value }} days{{ end }}. Renew it'
+        expr: |-
+          gjallarhorn:alert:value{alertname="CertExpiring",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="CertExpiring",severity="warning"} >= 3600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: VoterLagging
         annotations:
           action: 'On {{ stripPort $labels.instance }}: `df -h /var/snap`, then `journalctl
@@ -3704,10 +3992,19 @@ spec:
             == 1` $labels.cluster) | sortByLabel "node" -}} On {{ (first .).Labels.node
             }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite
             no longer stores the last write, most often since its disk was full for a moment.
-            {{- else -}} Check the disk of every voter: `df -h /var/snap`. Free up space
-            before you restart anything. {{- end }}'
+            {{- else }}{{ if query (printf `count(group by (instance) (quorum_store_writable{cluster=%q}
+            == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job,
+            instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}))
+            >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) -}} On each
+            node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite
+            -n 50`. {{- else -}} Check the disk of every voter: `df -h /var/snap`. Free
+            up space before you restart anything. {{- end }}{{ end }}'
           description: 'The cluster has a leader, but nothing has been stored for two minutes:
-            too many voters cannot write.'
+            too many voters cannot write{{ if query (printf `count(group by (instance) (quorum_store_writable{cluster=%q}
+            == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job,
+            instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}))
+            >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) }}, or Kubernetes
+            does not run{{ end }}.'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="StoreFrozen",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="StoreFrozen",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} StoreFrozen/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
@@ -3715,10 +4012,15 @@ spec:
           over: '{{ $labels.cluster }}: frozen datastore alert cleared'
           runbook_url: /runbooks/StoreFrozen
           summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q})
-            == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: datastore
-            accepts no writes, the Kubernetes API hangs. {{- with $behind }} Restart MicroK8s
-            on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end
-            }}'
+            == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if
+            and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q}
+            == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job,
+            instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}))
+            >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)) }} nothing
+            is stored, although all voters have space. Check that Kubernetes runs {{- else
+            }} datastore accepts no writes, the Kubernetes API hangs. {{- with $behind }}
+            Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a
+            full disk{{ end }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="StoreFrozen",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="StoreFrozen",severity="critical"} >= 60
@@ -4301,9 +4603,10 @@ spec:
           over: '{{ stripPort $labels.instance }}: {{ $labels.role }} {{ $labels.source
             }}, missing data alert cleared'
           runbook_url: /runbooks/SourceStale
-          summary: '{{ stripPort $labels.instance }}: no {{ $labels.role }} {{ $labels.source
-            }} data {{ if gt $value 0.0 }}for {{ humanizeDuration $value }}{{ else }}since
-            the exporter started{{ end }} {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}
+          summary: '{{ stripPort $labels.instance }}: no {{ if ne $labels.role "quorum"
+            }}{{ $labels.role }} {{ end }}{{ $labels.source }} data {{ if gt $value 0.0
+            }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end
+            }} {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}
             == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel
             "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}} . Run gjallarhorn-exporter
             explain {{ $labels.role }}'

@@ -31,7 +31,8 @@ pub(super) const QUERIES: [Query; 14] = [
     Query {
         kind: Kind::Cluster,
         fact: Fact::Tolerated,
-        now: "max by (cluster) (quorum_failures_tolerable) - (max by (cluster) (quorum_margin) < bool 0)",
+        now: "max by (cluster) (quorum_failures_tolerable) - (max by (cluster) (quorum_margin \
+              unless on (job, instance) gjallarhorn:alert:observed{alertname=\"SeparateCluster\",alert_state=\"fault\"}) < bool 0)",
         known: Some("quorum_failures_tolerable"),
     },
     Query {
