@@ -19,11 +19,15 @@ cat replayed";
 #[ignore = "needs an emulated Raspberry Pi"]
 fn a_recording_of_a_throttled_board_gives_its_metrics() -> Result<()> {
     let board = ExporterBoard::boot()?;
-    board.pi.set_firmware("throttled", "0xe0008")?;
+    board.pi.set_firmware("throttled", "0x8")?;
     board.pi.shell("installed rpi_swap; installed service; device-owners old")?;
-    let page = board.pi.shell(COMPARE)?;
+    // It takes longer than a request to the board may.
+    board.pi.shell(&format!("( ({COMPARE}); echo $? >/tmp/code ) >/tmp/said 2>&1 &"))?;
+    let code = until("the comparison", 3 * TIMEOUT, || board.pi.shell("grep . /tmp/code").ok())?;
+    let page = board.pi.shell("cat /tmp/said")?;
+    ensure!(code.trim() == "0", "{page}");
     for line in
-        ["rpi_throttle_flags 917512", "rpi_clock_measured_hertz{", "rpi_board_info{", "swap_at_boot{by=\"service\""]
+        ["rpi_throttle_flags 524296", "rpi_clock_measured_hertz{", "rpi_board_info{", "swap_at_boot{by=\"service\""]
     {
         ensure!(page.contains(line), "no {line} in:\n{page}");
     }
