@@ -207,3 +207,30 @@ fn every_schedule_that_kubernetes_accepts_is_read() -> Result<()> {
     assert_eq!(intervals.len(), accepted);
     Ok(())
 }
+
+#[test]
+#[ignore = "needs a Kubernetes API server"]
+fn of_twelve_claims_those_that_velero_leaves_out_are_named() -> Result<()> {
+    let node = Node::start()?;
+    node.configure(VELERO)?;
+    // The backup begins after the claims were created.
+    node.run(
+        r#"{ for number in 1 2 3 4 5 6 7 8 9; do claim home/app-$number zfs tank/pvc-$number; done
+             claim home/cache zfs tank/pvc-10 'gjallarhorn/backup: none'; claim home/notebook zfs tank/pvc-11
+             claim home/paperless hostPath /var/snap/microk8s/common/default-storage/paperless
+             location http://nas.lan:9000; schedule nightly @daily; } | apply
+           NOW=$(($(date +%s) + 1)); backup nightly 0 'warnings: 1' | apply
+           { for number in 1 2 3 4 5; do pod_volume_backup nightly-0 home/app-$number 1000; done
+             for number in 6 7 8 9; do data_upload nightly-0 home/app-$number 1000; done; } | apply"#,
+    )?;
+    let [states] = node.series(["backup_data_state"])?;
+    let (covered, others): (Vec<_>, Vec<_>) = states.iter().partition(|labels| labels.contains("state=covered"));
+    let expected = [
+        "type=claim,data=home/cache,state=scratch,reason=none,target=",
+        "type=claim,data=home/notebook,state=none,reason=not-included,target=",
+        "type=claim,data=home/paperless,state=none,reason=host-path,target=cluster",
+    ];
+    assert_eq!((covered.len(), others.iter().map(|labels| labels.as_str()).collect::<Vec<_>>()), (9, expected.into()));
+    assert!(node.exporter(&["explain", "backup"])?.contains("Velero skips hostPath volumes"));
+    Ok(())
+}
