@@ -33,7 +33,7 @@ check() { # VALUES
   helm lint --quiet --strict --values "$1" "$chart"
   helm template gjallarhorn "$chart" --namespace gjallarhorn --values "$1" >"$manifests"
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35 <"$manifests"
-  "$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32 <"$manifests"
+  deploy/helm/validate-addon.sh <"$manifests"
   for component in exporter quorum backup; do
     configuration "$manifests" "$component" exporter.yaml
     NODE_NAME=odin target/debug/gjallarhorn-exporter check --config "$work/exporter.yaml" --state-dir "$work" --root "$work" >"$work/out" 2>&1 ||

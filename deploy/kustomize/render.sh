@@ -56,7 +56,7 @@ for overlay in microk8s microk8s-addon without-operator pis house; do
   say "== $here/$overlay"
   "$tools/kubectl" kustomize "$here/$overlay" >"$work/manifests.yaml"
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35 <"$work/manifests.yaml"
-  "$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32 <"$work/manifests.yaml"
+  deploy/helm/validate-addon.sh <"$work/manifests.yaml"
 done
 [ "$("$tools/kubectl" kustomize "$here/microk8s-addon" | grep '^    release: ' | sort -u)" = '    release: kube-prom-stack' ] ||
   fail "the addon of MicroK8s does not select all of $here/microk8s-addon"
