@@ -68,7 +68,7 @@ impl FromStr for GroupBy {
                 "" => {}
                 _ => {
                     return Err(format!(
-                        "cannot group by `{word}`; expected some of `host,paths,tags`, or `\"\"` for one item"
+                        "cannot group by `{word}` (known here: `host`, `paths`, `tags`, several as in `host,paths`, or \"\" for one item)"
                     ));
                 }
             }

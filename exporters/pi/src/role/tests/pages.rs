@@ -161,7 +161,7 @@ fn the_explanation_names_the_device_and_the_command_that_gives_access() {
     closed.machine.write("dev/vcio_gencmd/open", "errno 13");
     closed.rounds(at(0));
     let text = closed.role.explain(at(0));
-    assert!(text.contains("usermod -aG video") && text.contains("--root /host"), "{text}");
-    assert!(text.contains("there is no /dev/vcio_gencmd") && text.contains("cannot be read"), "{text}");
+    assert!(text.contains("sudo gjallarhorn-exporter setup") && text.contains("--root /host"), "{text}");
+    assert!(text.contains(r#"KERNEL=="vcio_gencmd", GROUP="video""#) && text.contains("cannot be read"), "{text}");
     assert!(!text.contains("not throttled"), "{text}");
 }
