@@ -1,5 +1,7 @@
 //! The exporters as package and chart install them, on real clusters as MicroK8s makes them.
 
+#![expect(clippy::print_stdout, reason = "a person reads how many answers were yes")]
+
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Installation};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
