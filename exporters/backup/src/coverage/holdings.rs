@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::disks::Store;
 use super::machine::Machine;
 use crate::config::Target;
-use crate::model::{Held, Reading, Record, Storage};
+use crate::model::{Held, PartState, Reading, Record, Storage};
 use crate::state::TargetState;
 
 /// What the configuration says of a target, and what it holds.
@@ -137,5 +137,9 @@ fn oldest(state: &TargetState, store: Store) -> Option<Version> {
         state.watched().map(|(_, record)| record).filter(|record| record.is_expected()).collect();
     let time = records.iter().map(|record| record.last_success_start).min()??;
     let deadline = records.iter().map(|record| record.deadline).min()?;
+    // The part that is missing may be the one that holds it.
+    let parts = records.iter().flat_map(|record| record.parts.states());
+    let lacking = parts.filter(|(_, _, state)| *state != PartState::Present).map(|(_, part, _)| part.last).min();
+    let (time, deadline) = lacking.map_or((time, deadline), |last| (time.min(last), last));
     Some(Version { time, deadline, is_scheduled: true, is_current: true, store })
 }

@@ -71,3 +71,16 @@ fn a_job_covers_nothing_before_it_has_succeeded() {
     house.read("job", [item(&Storage::Unknown, [])]);
     assert_eq!([house.verdict("tank/data/a").0, house.verdict("tank/data2").0], [State::Covered, State::None]);
 }
+
+#[test]
+fn a_job_whose_backup_lacks_a_part_covers_only_up_to_the_last_whole_one() {
+    let house = House::new("targets: {job: {runs: {}, covers: tank/data}}", None, vec![dataset("tank/data", 1)]);
+    let backup = |time, names: &[&str]| {
+        let parts = names.iter().map(|name| ((*name).to_owned(), crate::model::Part::default())).collect();
+        Backup { parts: Some(Arc::new(parts)), ..Backup::new(at(time), Outcome::Ok) }
+    };
+    let backups = vec![backup(NIGHT - 48 * HOUR, &["shop", "wiki"]), backup(NIGHT, &["shop"])];
+    house.read("job", [Item { backups, ..Item::default() }]);
+    let row = house.row("tank/data", NOW);
+    assert_eq!((row.state, row.copy.map(|copy| copy.time)), (State::Late, Some(NIGHT - 48 * HOUR)));
+}
