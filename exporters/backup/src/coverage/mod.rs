@@ -76,6 +76,8 @@ struct Known {
     holders: BTreeMap<String, Holder>,
     claims: Option<(Timestamp, Vec<Claim>)>,
     datasets: Option<(Timestamp, Vec<Dataset>)>,
+    /// Whether the last list of datasets has not come, or has left out a pool.
+    lacks_datasets: bool,
     file_systems: FileSystems,
     memory: Memory,
     /// The samples and when they were made; `None` if something was read since.
@@ -105,6 +107,7 @@ impl Coverage {
         let file = StateFile::new(state, "coverage.yaml", VERSION);
         let memory: Memory = file.load_or_default("coverage")?;
         let holders = role.targets.iter().map(|(name, target)| (name.clone(), Holder::new(target))).collect();
+        let lacks_datasets = lister.is_some();
         Ok(Some(Arc::new(Coverage {
             machine: Machine::new(root, config.host.clone()),
             config,
@@ -115,7 +118,7 @@ impl Coverage {
             results: results.clone(),
             file,
             stored: Mutex::new(memory.clone()),
-            known: Mutex::new(Known { holders, memory, ..Known::default() }),
+            known: Mutex::new(Known { holders, lacks_datasets, memory, ..Known::default() }),
         })))
     }
 
@@ -152,6 +155,7 @@ impl Coverage {
             (lock(&self.lister).as_mut().ok_or_else(no_zfs)?.read()?, self.machine.file_systems());
         let mut known = lock(&self.known);
         (known.datasets, known.file_systems, known.judged) = (Some((now, listed.datasets)), file_systems, None);
+        known.lacks_datasets = !listed.unreadable.is_empty();
         listed.unreadable.pop().map_or(Ok(()), |(_, failure)| Err(failure))
     }
 
@@ -181,9 +185,18 @@ impl Coverage {
             datasets: current(known.datasets.as_ref(), |read| self.results.is_current(DATASETS, read, now))
                 .unwrap_or_default(),
         };
+        let is_old = known.datasets.as_ref().is_some_and(|(read, _)| !self.results.is_current(DATASETS, *read, now));
+        let lacks_datasets = known.lacks_datasets || is_old;
         let lasts = self.lasts.as_secs().try_into().unwrap_or(i64::MAX);
-        Judge { config: &self.config, holders: &known.holders, originals, lasts, now: utc(now).as_second() }
-            .rows(&mut known.memory)
+        Judge {
+            config: &self.config,
+            holders: &known.holders,
+            originals,
+            lacks_datasets,
+            lasts,
+            now: utc(now).as_second(),
+        }
+        .rows(&mut known.memory)
     }
 
     /// Puts the samples beside those of the targets, as an item of their source.

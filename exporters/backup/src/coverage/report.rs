@@ -99,7 +99,7 @@ fn advice(reason: Reason) -> &'static str {
             "Velero skips hostPath volumes, MicroK8s' default storage. Back up the folder on its node, or move the claim to OpenEBS."
         }
         Reason::Excluded => "An exclude of the backup names it.",
-        Reason::Unreadable => "A target that may hold it has not been read since the start.",
+        Reason::Unreadable => "A target that may hold it, or the list of datasets, has not been read.",
         Reason::HoldsBackups => "A repository is in it. If nothing else is, mark it as scratch.",
         Reason::Elsewhere => {
             "It seems to be copied by something that this exporter does not see. Add a target for that job, with `covers: NAME`."

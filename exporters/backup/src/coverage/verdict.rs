@@ -61,6 +61,8 @@ pub(super) struct Judge<'a> {
     pub(super) config: &'a Config,
     pub(super) holders: &'a BTreeMap<String, Holder>,
     pub(super) originals: Originals<'a>,
+    /// Whether datasets of this machine may be missing in `originals`.
+    pub(super) lacks_datasets: bool,
     /// The time in which new data gets its first backup, in seconds.
     pub(super) lasts: i64,
     pub(super) now: i64,
@@ -80,6 +82,10 @@ impl Judge<'_> {
             }
             let mut found = index.matches(data);
             found.doubts.extend(unread.filter(|_| !remembered.is_lacking).map(|target| (Reason::Unreadable, target)));
+            // Its copy may be a replica of a dataset that is not in the list.
+            let is_unlisted =
+                self.lacks_datasets && data.dataset.is_none() && self.originals.is_here(data.disks.host.as_deref());
+            found.doubts.extend((is_unlisted && !remembered.is_lacking).then_some((Reason::Unreadable, "")));
             let row = self.row(data, found, remembered);
             (remembered.seen, remembered.is_lacking) = (today, matches!(row.state, State::None | State::Dropped));
             row

@@ -52,7 +52,7 @@ label_values! {
         Elsewhere = "elsewhere",
         /// Backups are stored in it, and perhaps other data.
         HoldsBackups = "holds-backups",
-        /// A target that may hold it has never been read.
+        /// A target that may hold it, or the list of datasets, has not been read.
         Unreadable = "unreadable",
         /// An exclude of a backup names it.
         Excluded = "excluded",

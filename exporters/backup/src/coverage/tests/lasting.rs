@@ -84,3 +84,14 @@ fn a_job_whose_backup_lacks_a_part_covers_only_up_to_the_last_whole_one() {
     let row = house.row("tank/data", NOW);
     assert_eq!((row.state, row.copy.map(|copy| copy.time)), (State::Late, Some(NIGHT - 48 * HOUR)));
 }
+
+#[test]
+fn a_claim_does_not_drop_out_because_its_pool_cannot_be_listed() {
+    let claims = vec![claim("home/db", "odin", Volume::Dataset("tank/pvc-1".to_owned()))];
+    let config = "targets: {usb: {zfs: {dataset: usb, replica-of: tank, recursive: true}}}";
+    let mut house = House::new(config, Some(claims), vec![dataset("tank/pvc-1", 1)]);
+    house.read("usb", [item(&Storage::Pool("usb".to_owned()), [of_dataset("tank/pvc-1")])]);
+    assert_eq!(house.verdict("home/db").0, State::Covered);
+    (house.datasets, house.lacks_datasets) = (Vec::new(), true);
+    assert_eq!(house.verdict("home/db"), (State::Unknown, Reason::Unreadable));
+}

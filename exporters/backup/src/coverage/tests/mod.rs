@@ -68,6 +68,7 @@ struct House {
     coverage: Arc<Coverage>,
     claims: Option<Vec<Claim>>,
     datasets: Vec<Dataset>,
+    lacks_datasets: bool,
 }
 
 impl House {
@@ -77,7 +78,7 @@ impl House {
             std::fs::create_dir_all(folder.path().join(file).parent().unwrap()).unwrap();
             std::fs::write(folder.path().join(file), text).unwrap();
         }
-        House { coverage: House::start(folder.path(), config), folder, claims, datasets }
+        House { coverage: House::start(folder.path(), config), folder, claims, datasets, lacks_datasets: false }
     }
 
     fn start(root: &Path, config: &str) -> Arc<Coverage> {
@@ -117,7 +118,15 @@ impl House {
         file_systems.used = [("/".to_owned(), 8 * GIB)].into();
         let (host, claims) = (self.coverage.machine.host.as_str(), self.claims.as_deref());
         let originals = Originals { host, file_systems: &file_systems, claims, datasets: &self.datasets };
-        Judge { config: &self.coverage.config, holders, originals, lasts: 32 * HOUR, now }.rows(memory)
+        Judge {
+            config: &self.coverage.config,
+            holders,
+            originals,
+            lacks_datasets: self.lacks_datasets,
+            lasts: 32 * HOUR,
+            now,
+        }
+        .rows(memory)
     }
 
     fn row(&self, name: &str, now: i64) -> Row {
