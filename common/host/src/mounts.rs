@@ -5,6 +5,8 @@ use super::octal;
 /// A mounted file system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mount {
+    /// The folder of the file system that is mounted: `/`, unless it is a bind mount.
+    pub root: String,
     /// Where it is mounted.
     pub point: String,
     /// Its type, such as `ext4`.
@@ -17,10 +19,10 @@ pub struct Mount {
 #[must_use]
 pub fn parse(mountinfo: &[u8]) -> Vec<Mount> {
     let mount = |line: &[u8]| {
-        let mut fields = line.split(|byte| *byte == b' ').skip(4);
-        let point = octal::unescape(fields.next()?);
+        let mut fields = line.split(|byte| *byte == b' ').skip(3);
+        let (root, point) = (octal::unescape(fields.next()?), octal::unescape(fields.next()?));
         let mut rest = fields.skip_while(|field| *field != b"-").skip(1).map(octal::unescape);
-        Some(Mount { point, kind: rest.next()?, source: rest.next()? })
+        Some(Mount { root, point, kind: rest.next()?, source: rest.next()? })
     };
     mountinfo.split(|byte| *byte == b'\n').filter_map(mount).collect()
 }
@@ -45,7 +47,12 @@ mod tests {
         let mounts = parse(
             &[text, &b"9 1 0:5 / /tank rw shared:7 master:1 - zfs tank/my\\040data rw\n1 2 3 4 /cut -"[..]].concat(),
         );
-        let last = Mount { point: "/tank".to_owned(), kind: "zfs".to_owned(), source: "tank/my data".to_owned() };
+        let last = Mount {
+            root: "/".to_owned(),
+            point: "/tank".to_owned(),
+            kind: "zfs".to_owned(),
+            source: "tank/my data".to_owned(),
+        };
         assert_eq!((mounts.len(), mounts.last()), (4, Some(&last)));
         assert!(is_mount_point(text, "/a b"));
         assert!(!is_mount_point(text, "/etc/hosts"));

@@ -87,7 +87,7 @@ impl Places {
 }
 
 /// The server of `nas:/export`, `user@nas:/folder` and `//nas/share`, the pool of a dataset, otherwise the device.
-fn device(Mount { kind, source, point }: &Mount) -> String {
+fn device(Mount { kind, source, point, .. }: &Mount) -> String {
     let server = match source.strip_prefix("//") {
         Some(share) => share.split('/').next(),
         None => source.rsplit_once(':').map(|(server, _)| server),

@@ -1,20 +1,13 @@
 //! Where ZFS datasets are mounted. Formats: proc_pid_mountinfo(5) and fstab(5).
 
+use gjallarhorn_host::mounts::{self, Mount};
 use gjallarhorn_host::octal::unescape;
 
 /// Each dataset that is mounted as a whole, with its mount point, in the order of mounting. Snapshots, and folders that are mounted
 /// a second time, are left out.
 pub fn mounted(mountinfo: &[u8]) -> impl Iterator<Item = (String, String)> {
-    lines(mountinfo).filter_map(|fields| {
-        // Any number of optional fields come before the `-`.
-        let dash = fields.iter().skip(6).position(|field| *field == b"-")? + 6;
-        match (fields.get(3..5)?, fields.get(dash + 1..dash + 3)?) {
-            ([b"/", point], [b"zfs", dataset]) if !dataset.contains(&b'@') => {
-                Some((unescape(dataset), unescape(point)))
-            }
-            _ => None,
-        }
-    })
+    let is_whole = |mount: &Mount| mount.kind == "zfs" && mount.root == "/" && !mount.source.contains('@');
+    mounts::parse(mountinfo).into_iter().filter(is_whole).map(|mount| (mount.source, mount.point))
 }
 
 /// The datasets in `/etc/fstab`, with their mount points.
