@@ -24,21 +24,6 @@ pub const CERTIFICATES: &[&str] = &[
     "ca.remote.crt",
     "server.remote.crt",
 ];
-/// Those of a control plane, without that of dqlite. The last two exist only with an etcd on other machines.
-pub const CONTROL_PLANE_CERTIFICATES: &[&str] = &[
-    "server.crt",
-    "ca.crt",
-    "front-proxy-client.crt",
-    "front-proxy-ca.crt",
-    "apiserver-kubelet-client.crt",
-    "client.crt",
-    "controller.crt",
-    "scheduler.crt",
-    "kubelet.crt",
-    "proxy.crt",
-    "remote-etcd.crt",
-    "remote-etcd-ca.crt",
-];
 /// Those of a worker. The last exists only in a cluster with etcd.
 pub const WORKER_CERTIFICATES: &[&str] = &["kubelet.crt", "proxy.crt", "ca.remote.crt", "server.remote.crt"];
 /// Checks of this node's identity: its address is one of this machine's, its address can be resolved, it is in the

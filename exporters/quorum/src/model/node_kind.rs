@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::labels::{CONTROL_PLANE_CERTIFICATES, WORKER_CERTIFICATES};
+use crate::labels::{CERTIFICATES, WORKER_CERTIFICATES};
 use crate::parse::files::Lock;
 
 /// The kind of a node.
@@ -31,7 +31,11 @@ impl NodeKind {
 
     /// The certificates that such a node may use.
     pub fn certificates(self) -> impl Iterator<Item = &'static str> {
-        let files = if self == NodeKind::Worker { WORKER_CERTIFICATES } else { CONTROL_PLANE_CERTIFICATES };
-        (self == NodeKind::Dqlite).then_some("cluster.crt").into_iter().chain(files.iter().copied())
+        CERTIFICATES.iter().copied().filter(move |file| match self {
+            NodeKind::Worker => WORKER_CERTIFICATES.contains(file),
+            _ if *file == "cluster.crt" => self == NodeKind::Dqlite,
+            // A worker has these copies of the control plane's certificates.
+            _ => !file.ends_with(".remote.crt"),
+        })
     }
 }
