@@ -25,7 +25,7 @@ pub(super) enum Answer {
 }
 
 /// A backup of folders, with what its size shows.
-pub(super) struct Sized<'a> {
+pub(super) struct FolderBackup<'a> {
     folders: &'a Folders,
     originals: Originals<'a>,
     /// Whether it went into the file systems below its paths.
@@ -34,9 +34,9 @@ pub(super) struct Sized<'a> {
     lacks: u64,
 }
 
-impl<'a> Sized<'a> {
-    pub(super) fn new(folders: &'a Folders, originals: Originals<'a>) -> Sized<'a> {
-        let plain = Sized { folders, originals, crosses: folders.crosses_mounts, lacks: 0 };
+impl<'a> FolderBackup<'a> {
+    pub(super) fn new(folders: &'a Folders, originals: Originals<'a>) -> FolderBackup<'a> {
+        let plain = FolderBackup { folders, originals, crosses: folders.crosses_mounts, lacks: 0 };
         let Some(size) = folders.size.filter(|_| originals.is_here(Some(&folders.host))) else { return plain };
         let (mut named, mut below, mut slack) = (0_u64, 0_u64, 0_u64);
         for dataset in originals.datasets.iter().filter(|dataset| dataset.has_data) {
@@ -52,7 +52,7 @@ impl<'a> Sized<'a> {
         let crosses = plain.crosses.or_else(|| plain.own_bytes().filter(|own| is_larger(*own)).map(|_| true));
         let expected = if crosses == Some(true) { named.saturating_add(below) } else { named };
         let lacks = expected.saturating_sub(size).saturating_sub(slack);
-        Sized { crosses, lacks: if lacks > expected / 5 { lacks + slack } else { 0 }, ..plain }
+        FolderBackup { crosses, lacks: if lacks > expected / 5 { lacks + slack } else { 0 }, ..plain }
     }
 
     /// The paths that a folder is in.

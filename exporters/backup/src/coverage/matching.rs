@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::data::{Data, Originals};
 use super::disks::{Disks, is_within};
-use super::folders::{Answer, Sized};
+use super::folders::{Answer, FolderBackup};
 use super::holdings::{Holder, Version};
 use crate::model::Held;
 use crate::model::coverage::{Location, Reason};
@@ -20,7 +20,7 @@ pub(super) struct Index<'a> {
     holders: &'a BTreeMap<String, Holder>,
     claims: BTreeMap<&'a str, Vec<Of<'a, Option<&'a String>>>>,
     datasets: BTreeMap<&'a str, Vec<Of<'a, ()>>>,
-    folders: Vec<Of<'a, Sized<'a>>>,
+    folders: Vec<Of<'a, FolderBackup<'a>>>,
     unnamed: Vec<Of<'a, &'a [String]>>,
     /// The disks of the claims in each namespace.
     namespaces: BTreeMap<&'a str, Vec<&'a Disks>>,
@@ -67,7 +67,9 @@ impl<'a> Index<'a> {
                         index.claims.entry(name).or_default().push((target, uid.as_ref(), version))
                     }
                     Held::Dataset(name) => index.datasets.entry(name).or_default().push((target, (), version)),
-                    Held::Folders(folders) => index.folders.push((target, Sized::new(folders, originals), version)),
+                    Held::Folders(folders) => {
+                        index.folders.push((target, FolderBackup::new(folders, originals), version))
+                    }
                     Held::SomeClaims(namespaces) => index.unnamed.push((target, namespaces, version)),
                 }
             }

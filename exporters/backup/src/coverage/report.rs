@@ -7,7 +7,7 @@ use std::time::Duration;
 use gjallarhorn_metrics::Snapshot;
 use gjallarhorn_service::text::{ago, bytes};
 
-use super::verdict::{Copy, Row};
+use super::verdict::{DataCopy, Row};
 use crate::families as family;
 use crate::model::coverage::{Location, Reason, State};
 
@@ -21,7 +21,7 @@ pub(super) fn samples(rows: &[Row]) -> Snapshot {
         out.push(&family::DATA_STATE, [kind.word(), name, state.word(), reason.word(), target], 1_u64);
     }
     for Row { kind, name, copy, size, .. } in rows {
-        if let Some(Copy { target, tool, time, place, .. }) = copy {
+        if let Some(DataCopy { target, tool, time, place, .. }) = copy {
             out.push(&family::DATA_COPY, [kind.word(), name, target, tool, place.word()], *time);
         }
         out.push_some(&family::DATA_SIZE, [kind.word(), name], *size);
@@ -75,7 +75,7 @@ pub(super) fn table(rows: &[Row], now: i64) -> String {
     out
 }
 
-fn newest(Copy { target, tool, time, place, .. }: &Copy, now: i64) -> String {
+fn newest(DataCopy { target, tool, time, place, .. }: &DataCopy, now: i64) -> String {
     let place = match place {
         Location::Offsite => "off-site",
         Location::OtherPool => "on another pool",
@@ -90,7 +90,7 @@ fn advice(reason: Reason) -> &'static str {
     match reason {
         Reason::NotIncluded => "No target has it. If a job copies it, add `covers: NAME` to the target of that job.",
         Reason::SamePool => {
-            "Its snapshots or backups are on its own pool, and are lost with it. Copy it to other disks."
+            "Its snapshots or backups are on its own pool, and are lost with it. DataCopy it to other disks."
         }
         Reason::NotReplicated => {
             "The dataset above it is replicated, and this one is not. Send it too, as with syncoid --recursive."

@@ -22,13 +22,13 @@ pub(super) struct Row {
     pub(super) reason: Reason,
     /// The target of its copy, or the one that leaves it out.
     pub(super) target: String,
-    pub(super) copy: Option<Copy>,
+    pub(super) copy: Option<DataCopy>,
     pub(super) size: Option<u64>,
 }
 
 /// A backup of some data. Times are seconds since 1970.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Copy {
+pub(super) struct DataCopy {
     pub(super) target: String,
     pub(super) tool: String,
     pub(super) time: i64,
@@ -51,7 +51,7 @@ pub(super) struct Remembered {
     /// The day on which it was last seen, counted from 1970.
     seen: i64,
     /// Its newest copy that a schedule made.
-    copy: Option<Copy>,
+    copy: Option<DataCopy>,
     /// Whether it was known to have no current copy.
     is_lacking: bool,
 }
@@ -98,7 +98,7 @@ impl Judge<'_> {
 
     fn row(&self, data: &Data<'_>, mut found: Matches<'_>, remembered: &mut Remembered) -> Row {
         let copy = self.best(&found, remembered);
-        let is_real = |copy: &&Copy| copy.place < Location::Unknown;
+        let is_real = |copy: &&DataCopy| copy.place < Location::Unknown;
         let (had_copy, real) = (remembered.copy.is_some(), copy.as_ref().filter(is_real));
         let is_by_hand =
             real.is_some_and(|copy| copy.is_current) && !remembered.copy.as_ref().is_some_and(|copy| copy.is_current);
@@ -133,8 +133,8 @@ impl Judge<'_> {
     }
 
     /// The copy that counts most. Remembers the best one that a schedule made.
-    fn best(&self, found: &Matches<'_>, remembered: &mut Remembered) -> Option<Copy> {
-        let rank = |copy: &Copy| {
+    fn best(&self, found: &Matches<'_>, remembered: &mut Remembered) -> Option<DataCopy> {
+        let rank = |copy: &DataCopy| {
             let (is_real, is_fresh) = (copy.place < Location::Unknown, copy.is_current && self.now <= copy.deadline);
             (
                 is_real && is_fresh,
@@ -146,7 +146,7 @@ impl Judge<'_> {
         };
         let copies = |scheduled: bool| {
             let versions = found.versions.iter().filter(move |(_, _, version)| version.is_scheduled == scheduled);
-            versions.map(|(target, place, version)| Copy {
+            versions.map(|(target, place, version)| DataCopy {
                 target: (*target).to_owned(),
                 tool: self.holders.get(*target).map_or("", |holder| holder.tool).to_owned(),
                 time: version.time,
@@ -156,16 +156,16 @@ impl Judge<'_> {
             })
         };
         // Until its target is read, a copy is as it was. After that, only the reading says whether it still exists.
-        let is_unread = |copy: &Copy| self.holders.get(&copy.target).is_some_and(|holder| holder.read.is_none());
+        let is_unread = |copy: &DataCopy| self.holders.get(&copy.target).is_some_and(|holder| holder.read.is_none());
         let scheduled = copies(true).chain(remembered.copy.clone().filter(is_unread)).max_by_key(rank);
-        let is_same = |now: Copy| {
+        let is_same = |now: DataCopy| {
             remembered.copy.as_ref().is_some_and(|old| old.target == now.target && old.place == Location::Unknown)
         };
         let is_same = scheduled.clone().is_some_and(is_same);
         remembered.copy = match scheduled.clone().filter(|copy| copy.place != Location::SamePool) {
             // It has turned out to be on the same pool.
             None if is_same => None,
-            None => remembered.copy.take().map(|copy| Copy { is_current: false, ..copy }),
+            None => remembered.copy.take().map(|copy| DataCopy { is_current: false, ..copy }),
             copy => copy,
         };
         scheduled.into_iter().chain(copies(false)).max_by_key(rank)
