@@ -225,7 +225,8 @@ impl Coverage {
     /// The lines for the top of `explain`, and the table for its end.
     pub(crate) fn explain(&self, now: Timestamp) -> (String, String) {
         let rows = self.rows(&mut lock(&self.known), now);
-        let (mut board, mut table) = (report::board(&rows), "\nWhat would be lost with its disks\n".to_owned());
+        let (mut board, mut table) =
+            (report::board(&rows), "\nCoverage: the newest copy of each claim and dataset\n".to_owned());
         let health = self.results.health(now);
         for row in health.iter().filter(|row| [CLAIMS, DATASETS].contains(&row.source) && row.state != "ok") {
             let _ = writeln!(board, "{:<16}the list of {}", "cannot be read", row.source);

@@ -42,7 +42,7 @@ pub struct Record {
     /// Since when the source knows nothing of the item any more.
     #[serde(default)]
     pub absent_since: Option<i64>,
-    /// Whether `last_success` passed today's checks of what is good. Releases up to 0.2 also took a log file for a backup.
+    /// Whether `last_success` passed today's checks of what is good. Version 0.1.0 also took a log file for a backup.
     #[serde(default)]
     pub is_checked: bool,
     /// Why it is only listed, and not watched any more.

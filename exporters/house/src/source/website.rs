@@ -26,7 +26,7 @@ pub struct Answer {
     pub expiry: Option<u64>,
 }
 
-/// Formerly the settings for TLS. Each probe has its own now, so that no session is resumed with an old certificate.
+/// Holds nothing: each probe has its own settings for TLS, so that no session is resumed with an old certificate.
 #[derive(Clone, Debug)]
 pub struct Tls(());
 
