@@ -1272,7 +1272,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Put it back into {{ with $labels.target }}the backup {{ . }}{{ else }}its backup{{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
+      action: 'Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="BackupDataDropped",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="BackupDataDropped",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="BackupDataDropped",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} BackupDataDropped/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -1316,4 +1316,4 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ stripPort $labels.instance }}: {{ $labels.source }}, unreadable list alert cleared'
       runbook_url: /runbooks/BackupCoverageUnknown
-      summary: '{{ stripPort $labels.instance }}: cannot list {{ $labels.source }} ({{ $labels.state }}), data without a backup is not found {{- if and (eq $labels.source "claims") (eq $labels.state "denied") }}. Update its RBAC{{ end }}'
+      summary: '{{ stripPort $labels.instance }}: cannot list {{ $labels.source }} ({{ $labels.state }}), so missing backups go unnoticed {{- if and (eq $labels.source "claims") (eq $labels.state "denied") }}. Update its RBAC{{ end }}'

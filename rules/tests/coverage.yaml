@@ -82,7 +82,7 @@ tests:
               summary: "odin: claim web/db is no longer backed up, Velero skips hostPath volumes"
               over: "odin: claim web/db, backup alert cleared"
               action: >-
-                Put it back into the backup cluster. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
+                Include it again in its backup (target cluster). If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
                 or `zfs set gjallarhorn:backup=none DATASET`.
               description: >-
                 It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
@@ -161,7 +161,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, source: claims, state: denied, type: claim}
             exp_annotations:
               evidence: "fault 4500 4500 BackupCoverageUnknown/warning/gjallarhorn-exporter/odin/claims\ninterval 900"
-              summary: "odin: cannot list claims (denied), data without a backup is not found. Update its RBAC"
+              summary: "odin: cannot list claims (denied), so missing backups go unnoticed. Update its RBAC"
               over: "odin: claims, unreadable list alert cleared"
               action: >-
                 Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the
@@ -172,7 +172,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, source: datasets, state: timeout, type: dataset}
             exp_annotations:
               evidence: "fault 4500 4500 BackupCoverageUnknown/warning/gjallarhorn-exporter/odin/datasets\ninterval 900"
-              summary: "odin: cannot list datasets (timeout), data without a backup is not found"
+              summary: "odin: cannot list datasets (timeout), so missing backups go unnoticed"
               over: "odin: datasets, unreadable list alert cleared"
               action: >-
                 See the reason: `gjallarhorn-exporter explain backup` on odin. To do without: `coverage: {datasets: false}` below

@@ -559,7 +559,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: ${data}, backup alert cleared
           action: >-
-            Put it back into {{ with $labels.target }}the backup {{ . }}{{ else }}its backup{{ end }}. ${mark_as_scratch}
+            Include it again in its backup{{ with $labels.target }} (target {{ . }}){{ end }}. ${mark_as_scratch}
           description: >-
             It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
           runbook_url: /runbooks/BackupDataDropped
@@ -603,7 +603,7 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: cannot list {{ $labels.source }} ({{ $labels.state }}), data without a backup is not found
+            {{ stripPort $labels.instance }}: cannot list {{ $labels.source }} ({{ $labels.state }}), so missing backups go unnoticed
             {{- if and (eq $labels.source "claims") (eq $labels.state "denied") }}. Update its RBAC{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.source }}, unreadable list alert cleared

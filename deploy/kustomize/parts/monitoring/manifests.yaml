@@ -1522,8 +1522,8 @@ spec:
         record: gjallarhorn:alert:evaluated
       - alert: BackupDataDropped
         annotations:
-          action: 'Put it back into {{ with $labels.target }}the backup {{ . }}{{ else }}its
-            backup{{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
+          action: 'Include it again in its backup{{ with $labels.target }} (target {{ .
+            }}){{ end }}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
             or `zfs set gjallarhorn:backup=none DATASET`.'
           description: It had a copy, and the newest backups lack it. Its last copy is lost
             when the older backups expire.
@@ -1593,7 +1593,7 @@ spec:
             alert cleared'
           runbook_url: /runbooks/BackupCoverageUnknown
           summary: '{{ stripPort $labels.instance }}: cannot list {{ $labels.source }} ({{
-            $labels.state }}), data without a backup is not found {{- if and (eq $labels.source
+            $labels.state }}), so missing backups go unnoticed {{- if and (eq $labels.source
             "claims") (eq $labels.state "denied") }}. Update its RBAC{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="BackupCoverageUnknown",severity="warning"}
