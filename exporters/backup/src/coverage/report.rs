@@ -90,7 +90,7 @@ fn advice(reason: Reason) -> &'static str {
     match reason {
         Reason::NotIncluded => "No target has it. If a job copies it, add `covers: NAME` to the target of that job.",
         Reason::SamePool => {
-            "Its snapshots or backups are on its own pool, and are lost with it. DataCopy it to other disks."
+            "Its snapshots or backups are on its own pool, and are lost with it. Copy it to other disks."
         }
         Reason::NotReplicated => {
             "The dataset above it is replicated, and this one is not. Send it too, as with syncoid --recursive."
