@@ -189,6 +189,11 @@ fn new_infos(group: &Group, delivery: &DeliveryState, policy: &Policy) -> Option
     first.filter(|_| !group.is_inhibited()).map(|since| info_digest(since, policy))
 }
 
+/// Whether the group has no message of its own. It gets a silent one if a more severe alert joins that is inhibited or held back.
+fn was_only_in_digests(group: &Group, delivery: &DeliveryState) -> bool {
+    delivery.sent_severity <= Some(Severity::Info) && delivery.main_message.is_none() && !group.is_notice()
+}
+
 /// The group still fires, and the target was sent a message about it.
 fn update(
     group: &Group,
@@ -197,7 +202,7 @@ fn update(
     policy: &Policy,
     hold: impl Fn(Pending) -> Pending,
 ) -> Option<Pending> {
-    if group.severity() == Severity::Info && delivery.sent_severity <= Some(Severity::Info) && !group.is_notice() {
+    if group.severity() == Severity::Info && was_only_in_digests(group, delivery) {
         return new_infos(group, delivery, policy);
     }
     let edit = if can.edit { edit_or_repost(group, delivery) } else { data_message(group, delivery) };
@@ -275,7 +280,7 @@ fn edit_or_repost(group: &Group, delivery: &DeliveryState) -> Option<Pending> {
 
 /// The group is resolved, and the target was sent a message about it.
 fn end(group: &Group, delivery: &DeliveryState, can: Capabilities, policy: &Policy) -> Option<Pending> {
-    if delivery.sent_severity <= Some(Severity::Info) && !group.is_notice() {
+    if was_only_in_digests(group, delivery) {
         return new_infos(group, delivery, policy);
     }
     if can.edit && delivery.main_message.is_some() {

@@ -436,3 +436,12 @@ fn an_alert_that_gave_way_keeps_no_group_open() {
     let hook = |group, flips, left_out| Step::Hook { group, flips, left_out, truncated: 0, same_start: false };
     run(small_house(), &[hook(3, 185, 16), hook(3, 211, 0), Step::Wait { seconds: 1 }, hook(3, 69, 64)]);
 }
+
+/// A group that was only in a digest gets a silent message when an inhibited critical alert joins it.
+#[test]
+fn a_silent_message_after_a_digest_gets_its_end() {
+    let hook = |group, flips| Step::Hook { group, flips, left_out: 0, truncated: 0, same_start: false };
+    let digest = Step::Ask { target: 0, answer: Answer::Takes };
+    let steps = [hook(1, 4), Step::Wait { seconds: 4000 }, hook(1, 12), digest, hook(0, 12), hook(1, 1)];
+    run(Policy { inhibit_rules: in_circles(), ..policy() }, &steps);
+}
