@@ -163,12 +163,12 @@ async fn a_new_certificate_is_used_and_an_invalid_one_ignored() {
     tokio::time::sleep(Duration::from_secs(30)).await;
     assert!(Arc::ptr_eq(&first, &protection.certificates()));
     folder.certificate("server");
-    let changed = async {
-        while Arc::ptr_eq(&first, &protection.certificates()) {
-            tokio::time::sleep(Duration::from_secs(1)).await;
-        }
-    };
-    tokio::time::timeout(TIMEOUT, changed).await.expect("the new certificate must be read");
+    // The paused clock does not wait for the thread that reads the files, so the deadline is in real time.
+    let began = std::time::Instant::now();
+    while Arc::ptr_eq(&first, &protection.certificates()) {
+        assert!(began.elapsed() < TIMEOUT, "the new certificate must be read");
+        tokio::time::sleep(Duration::from_secs(1)).await;
+    }
 }
 
 #[test]
