@@ -42,7 +42,9 @@ releases() {
 }
 
 properties() {
-  PROPTEST_CASES=20000 cargo test --locked --workspace --no-fail-fast
+  local seed=${PROPTEST_RNG_SEED:-$SRANDOM}
+  say "PROPTEST_RNG_SEED=$seed"
+  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=20000 cargo test --locked --workspace --no-fail-fast
 }
 
 # Records the pool states on SUITE again and reads each of them. No source may be malformed or have an unknown layout. Restores the
