@@ -14,7 +14,7 @@ use gjallarhorn_suite::contract::known_metrics::KnownMetrics;
 use gjallarhorn_suite::contract::{golden, phone};
 use gjallarhorn_suite::dashboards::source::Dashboard;
 use gjallarhorn_suite::dashboards::terms::Common;
-use gjallarhorn_suite::dashboards::{checks, grafana, layout};
+use gjallarhorn_suite::dashboards::{checks, file, grafana, layout};
 use gjallarhorn_suite::tree;
 use serde_json::Value;
 
@@ -59,7 +59,7 @@ fn every_file_is_generated_from_its_source() -> Result<()> {
     let mut findings = Vec::new();
     for dashboard in &sources {
         let json = grafana::render(dashboard, &common).with_context(|| dashboard.uid.clone())?;
-        let fresh = serde_json::to_string_pretty(&json)? + "\n";
+        let fresh = file::text(&json);
         findings.extend(golden::compare(&folder(), &format!("{}.json", dashboard.uid), &fresh, write)?);
     }
     assert_eq!(findings, [""; 0]);
@@ -70,9 +70,10 @@ fn every_file_is_generated_from_its_source() -> Result<()> {
 /// The README puts all files into one ConfigMap. `kubectl apply` copies that of the chart into an annotation, with escaped quotes.
 #[test]
 fn the_files_fit_into_config_maps() -> Result<()> {
-    let size = |json: &Value| Ok(serde_json::to_string(&serde_json::to_string_pretty(json)?)?.len());
-    let sizes = generated()?.iter().map(size).collect::<Result<Vec<usize>>>()?;
-    assert!(sizes.iter().all(|size| *size < 250 << 10) && sizes.iter().sum::<usize>() < 1 << 20, "{sizes:?}");
+    let texts: Vec<String> = generated()?.iter().map(file::text).collect();
+    let all: usize = texts.iter().map(String::len).sum();
+    let escaped: Vec<usize> = texts.into_iter().map(|text| Value::from(text).to_string().len()).collect();
+    assert!(escaped.iter().all(|size| *size < 250 << 10) && all < 1000 << 10, "{all} in all, escaped: {escaped:?}");
     Ok(())
 }
 

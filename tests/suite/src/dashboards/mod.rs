@@ -9,6 +9,7 @@
 
 pub mod checks;
 pub mod colours;
+pub mod file;
 pub mod grafana;
 pub mod layout;
 mod missing;
