@@ -6,6 +6,8 @@ use serde::Deserialize;
 
 use gjallarhorn_service::config::Span;
 
+use crate::disks::Bays;
+
 /// The settings of the zfs role.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
@@ -16,6 +18,8 @@ pub struct Config {
     pub forget: Vec<String>,
     /// Pools that come and go, such as that of a USB disk. They are never missing, and their scrubs are watched.
     pub removable: Vec<String>,
+    /// What people call the bays, by the name of the slot in `/dev/disk/by-path` or by the serial number of the disk.
+    pub bays: Bays,
     /// How often the status of a pool is read while it is healthy and no scan is running.
     pub interval: Span<1, 3600>,
     /// How long it may take to read the status of all pools.
@@ -30,6 +34,7 @@ impl Default for Config {
             expected: Vec::new(),
             forget: Vec::new(),
             removable: Vec::new(),
+            bays: Bays::default(),
             interval: Span::seconds(120),
             deadline: Span::seconds(10),
             stale_after: Span::seconds(360),

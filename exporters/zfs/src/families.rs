@@ -10,6 +10,7 @@ use gjallarhorn_metrics::families;
 use gjallarhorn_zfs::parse::model::{
     Aux, Class, Condition, PoolState, ScanFunction, ScanResult, SpareState, VdevState,
 };
+use gjallarhorn_zfs::parse::repair::Step;
 
 /// The kinds of errors that a device counts.
 pub const ERROR_TYPES: &[&str] = &["read", "write", "checksum", "dio_verify", "initialize", "trim"];
@@ -118,7 +119,8 @@ families! {
     /// Progress of the removal of this top-level vdev; no sample when none is running.
     pub REMOVAL_PROGRESS_RATIO = gauge "zfs_removal_progress_ratio" Ratio [pool, vdev];
 
-    /// Properties of a vdev. `vdev` is its path in the pool (`raidz2-0/sda`), `disk` the short name of a device.
+    /// Properties of a vdev. `vdev` is its path in the pool (`raidz2-0/sda`), `disk` the short name of a device, or its guid if
+    /// it is gone and had a name such as `sda`.
     pub VDEV_INFO = gauge "zfs_vdev_info" None
         [pool, vdev, guid, type, class: Class::WORDS, path, phys_path, parent, disk];
     /// State of a vdev.
@@ -139,4 +141,14 @@ families! {
     pub VDEV_SIZE_BYTES = gauge "zfs_vdev_size_bytes" Bytes [pool, vdev];
     /// Raw space in use on a top-level vdev.
     pub VDEV_ALLOCATED_BYTES = gauge "zfs_vdev_allocated_bytes" Bytes [pool, vdev];
+
+    /// The physical disk of a device, remembered from when it worked. `name` is unique on the host, `slot` its name in
+    /// `/dev/disk/by-path`, `device` that of the kernel while it is connected, `replace` the command that replaces it by NEW.
+    pub DISK_INFO = gauge "zfs_disk_info" None
+        [pool, vdev, guid, name, serial, model, medium, bay, slot, device, replace];
+    /// Size of the physical disk of a device.
+    pub DISK_SIZE_BYTES = gauge "zfs_disk_size_bytes" Bytes [pool, vdev];
+    /// The order in which the disks of a pool need attention, from 1; the weakest vdev comes first. `step` says what to do.
+    pub DISK_REPAIR_ORDER = gauge "zfs_disk_repair_order" None
+        [pool, vdev, step: Step::WORDS, state: VdevState::WORDS];
 }

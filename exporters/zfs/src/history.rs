@@ -12,6 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use gjallarhorn_zfs::parse::model::{Pool, Scan, ScanFunction, ScanResult, Vdev};
 use serde::{Deserialize, Serialize};
 
+use crate::disks::Identity;
+
 #[cfg(test)]
 mod tests;
 mod visits;
@@ -60,6 +62,9 @@ pub struct PoolHistory {
     /// When it was last imported again after an export.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returned: Option<u64>,
+    /// The physical disks of its devices, by guid.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub disks: BTreeMap<u64, Identity>,
 }
 
 /// The pools that are present at a moment.
@@ -91,6 +96,16 @@ impl History {
     #[must_use]
     pub fn pool(&self, pool: &str) -> Option<&PoolHistory> {
         self.pools.get(pool)
+    }
+
+    /// The remembered disks of a pool.
+    pub(crate) fn disks_mut(&mut self, pool: &str) -> Option<&mut BTreeMap<u64, Identity>> {
+        self.pools.get_mut(pool).map(|past| &mut past.disks)
+    }
+
+    /// The remembered disks of all pools that were not removed.
+    pub(crate) fn disks(&self) -> impl Iterator<Item = &Identity> {
+        self.pools.values().filter(|past| past.removed.is_none()).flat_map(|past| past.disks.values())
     }
 
     /// The pools that were seen and should still be present.

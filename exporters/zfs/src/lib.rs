@@ -5,11 +5,13 @@
 //!   in the background through a child process, because that call can hang.
 //! - [`role`]: the data that the polls share.
 //! - [`observe`]: pure functions that make samples. If a value is unknown, there is no sample.
+//! - [`disks`]: which physical disk a device of a pool is, and what to call it.
 //! - [`history`]: what is kept over a reboot: the pools that should be present, and their last complete scrub.
 //!
 //! The crate `gjallarhorn-zfs` reads and parses the data. Alerts and their texts are in `rules/`.
 
 pub mod config;
+pub mod disks;
 mod explain;
 pub mod exporter;
 pub mod families;

@@ -16,6 +16,7 @@ use gjallarhorn_zfs::parse::model::{
 use gjallarhorn_zfs::parse::redundancy;
 use gjallarhorn_zfs::source::machine::PoolFiles;
 
+use crate::disks::{self, Disk};
 use crate::families as f;
 use crate::history::{History, PoolHistory};
 
@@ -25,11 +26,23 @@ const SERIES_LIMIT: usize = 50_000;
 /// The samples of the status `report` of the pool `name`, which was read at `now` (seconds since 1970).
 #[must_use]
 pub fn report(name: &str, report: &Pool, conditions: &Conditions, now: u64) -> Snapshot {
+    report_with_disks(name, report, &[], conditions, now)
+}
+
+/// The same with the samples of its physical `disks`.
+pub(crate) fn report_with_disks(
+    name: &str,
+    report: &Pool,
+    disks: &[Disk],
+    conditions: &Conditions,
+    now: u64,
+) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     pool_samples(name, report, &mut out);
     condition_samples(name, conditions, &mut out);
     scan_samples(name, report, now, &mut out);
     vdev_samples(name, report, &mut out);
+    disks::samples(disks, &mut out);
     out.finish()
 }
 
@@ -157,7 +170,7 @@ fn pool_protection(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
     }
     for vdev in damaged {
         let state = vdev.state().unwrap_or(VdevState::Unknown);
-        out.push(&f::VDEV_DAMAGED, [name, &vdev.name, disk(vdev), state.word()], 1_u64);
+        out.push(&f::VDEV_DAMAGED, [name, &vdev.name, &disk(vdev), state.word()], 1_u64);
     }
 }
 
@@ -181,9 +194,13 @@ fn spare_state(spare: &Vdev) -> Option<SpareState> {
     })
 }
 
-/// The short name of a device; without a path, the last part of its name in the pool.
-fn disk(vdev: &Vdev) -> &str {
-    vdev.device().unwrap_or_else(|| vdev.name.rsplit('/').next().unwrap_or_default())
+/// The short name of a device; without a path, the last part of its name in the pool. The guid if the name may be that of another
+/// disk by now.
+fn disk(vdev: &Vdev) -> String {
+    match vdev.guid.filter(|_| vdev.has_kernel_name() && vdev.serves() == Some(false) && !vdev.is_open()) {
+        Some(guid) => guid.to_string(),
+        None => vdev.device().unwrap_or_else(|| vdev.name.rsplit('/').next().unwrap_or_default()).to_owned(),
+    }
 }
 
 fn percent(value: u64) -> f64 {
@@ -245,7 +262,7 @@ fn info(name: &str, vdev: &Vdev, parent: &str, out: &mut SnapshotBuilder) {
         vdev.path.as_deref().unwrap_or_default(),
         vdev.phys_path.as_deref().unwrap_or_default(),
         parent,
-        if vdev.is_leaf() { disk(vdev) } else { "" },
+        &if vdev.is_leaf() { disk(vdev) } else { String::new() },
     ];
     out.push(&f::VDEV_INFO, labels, 1_u64);
 }

@@ -12,6 +12,7 @@ use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::parse::{config, properties};
 use gjallarhorn_zfs::source::kernel;
 
+use crate::disks::Finder;
 use crate::history::Present;
 use crate::observe;
 use crate::role::{AskKernel, POOL_STATS, Report, Zfs};
@@ -27,6 +28,7 @@ const SETTLED: Duration = Duration::from_secs(60);
 pub(crate) struct Poller {
     zfs: Arc<Zfs>,
     kernel: Box<dyn AskKernel>,
+    disks: Finder,
 }
 
 /// Data that all pools of a round share.
@@ -42,7 +44,7 @@ struct Round {
 
 impl Poller {
     pub(crate) fn new(zfs: Arc<Zfs>, kernel: Box<dyn AskKernel>) -> Poller {
-        Poller { zfs, kernel }
+        Poller { disks: Finder::new(zfs.machine.root()), zfs, kernel }
     }
 
     /// Reads the status of every pool. The round fails if no pool could be read.
@@ -55,6 +57,7 @@ impl Poller {
         let machine = &self.zfs.machine;
         let started = Timestamp::now();
         let round = Round { present, begun: now, started, features: machine.features().ok(), hostid: machine.hostid() };
+        self.disks.begin_round(now);
         let outcomes: Vec<_> = names.iter().map(|name| self.poll_pool(name, &round)).collect();
         let decided = self.update_presence(&round);
         let foreign = names.iter().filter_map(|name| self.zfs.last_report(name));
@@ -124,7 +127,7 @@ impl Poller {
     }
 
     /// Stores a report, with the beginning of the round as its time.
-    fn keep(&self, name: &str, mut pool: Pool, state: Option<PoolState>, round: &Round) {
+    fn keep(&mut self, name: &str, mut pool: Pool, state: Option<PoolState>, round: &Round) {
         self.update_pool_history(name, &mut pool, round);
         let around = Surroundings { module_features: round.features.as_deref(), hostid: round.hostid };
         let seconds = self.zfs.machine.moment(round.begun).unwrap_or(round.begun).unix.as_secs();
@@ -135,8 +138,10 @@ impl Poller {
         let last_unsettled =
             before.as_ref().filter(|before| is_quiet && before.state == state && before.pool.guid == pool.guid);
         let last_unsettled = last_unsettled.map_or(round.begun, |before| before.last_unsettled);
-        let samples = observe::report(name, &pool, &conditions, seconds);
-        self.zfs.report(name, Report { taken: round.begun, state, last_unsettled, pool }, samples);
+        let places = self.disks.find(&pool);
+        let disks = self.zfs.update_history(|history| places.disks(name, &pool, history, &self.zfs.config.bays));
+        let samples = observe::report_with_disks(name, &pool, &disks, &conditions, seconds);
+        self.zfs.report(name, Report { taken: round.begun, state, last_unsettled, pool, disks }, samples);
     }
 
     /// Updates the history of the pool from its status, and marks the disks that are incomplete according to the history.

@@ -1,15 +1,18 @@
-//! Records what the role reads: the kernel's files about each pool, its status, and its free space. No dataset is named.
+//! Records what the role reads: the kernel's files about each pool, its status, its free space, and the serial numbers of
+//! the disks. No dataset is named.
 
 use std::path::Path;
 
 use gjallarhorn_service::recording::{Entry, Recording};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, bounded, child};
+use gjallarhorn_zfs::parse::model::Pool;
 use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::parse::{config, properties};
 use gjallarhorn_zfs::source::kernel::Kernel;
 use gjallarhorn_zfs::source::machine::Machine;
 
 use crate::config::Config;
+use crate::disks;
 use crate::exporter::CHILD_VERB;
 
 /// The largest file.
@@ -41,7 +44,8 @@ pub fn record(config: &Config, root: &Path, state: &Path, recording: &Recording)
     }
     moment(&machine, recording);
     let mut kernel = Kernel::start(&child::arguments(CHILD_VERB, root, state)?)?;
-    pools.iter().for_each(|pool| ask(&mut kernel, &machine, pool, config, recording));
+    let reports: Vec<_> = pools.iter().filter_map(|pool| ask(&mut kernel, &machine, pool, config, recording)).collect();
+    disks::record(root, &reports, recording);
     Ok(())
 }
 
@@ -56,8 +60,8 @@ fn moment(machine: &Machine, recording: &Recording) {
     }
 }
 
-/// Makes the same calls as a poll.
-fn ask(kernel: &mut Kernel, machine: &Machine, pool: &str, config: &Config, recording: &Recording) {
+/// Makes the same calls as a poll, and returns the status.
+fn ask(kernel: &mut Kernel, machine: &Machine, pool: &str, config: &Config, recording: &Recording) -> Option<Pool> {
     let store = |call: &str, Reply { errno, cookie, packed }: &Reply| {
         let head = format!("errno={errno} cookie={cookie}\n");
         recording.file(format!("dev/zfs/{pool}.{call}"), [head.as_bytes(), packed].concat());
@@ -66,13 +70,15 @@ fn ask(kernel: &mut Kernel, machine: &Machine, pool: &str, config: &Config, reco
     if status.as_ref().is_err_and(|failure| failure.kind == FailureKind::Denied) {
         store("pool_stats", &Reply { errno: DENIED, ..Reply::default() });
     }
-    let Some(status) = recording.value(status) else { return };
+    let status = recording.value(status)?;
     store("pool_stats", &status);
+    let report = config::reply(&status.packed).ok()?;
     // For any other pool this call could hang.
     let is_open = (status.errno, status.cookie) == (0, 0)
-        && config::reply(&status.packed).is_ok_and(|report| report.suspended.is_none())
+        && report.suspended.is_none()
         && machine.check_answers(pool, Timestamp::now()).is_ok();
     if is_open && let Some(reply) = recording.value(kernel.root_dataset(pool, config.deadline.get())) {
         store("objset_stats", &Reply { packed: properties::only_space(&reply.packed), ..reply });
     }
+    Some(report)
 }

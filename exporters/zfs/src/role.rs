@@ -23,6 +23,7 @@ use gjallarhorn_zfs::source::kernel::Kernel;
 use gjallarhorn_zfs::source::machine::{Machine, PoolFiles};
 
 use crate::config::Config;
+use crate::disks::Disk;
 use crate::history::{self, History};
 use crate::observe::{self, LiveInput};
 
@@ -96,6 +97,8 @@ pub(crate) struct Report {
     /// When the pool last had a fault or a running scan, or was new.
     pub(crate) last_unsettled: Timestamp,
     pub(crate) pool: Pool,
+    /// Its physical disks, in the order of `zpool status`.
+    pub(crate) disks: Vec<Disk>,
 }
 
 /// The state of a pool in the kernel files, as far as they could be read.

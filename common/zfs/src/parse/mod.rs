@@ -2,7 +2,7 @@
 //!
 //! No input makes the parsers panic, and none is turned into an invented number: a value that cannot be read is absent or is
 //! listed as an error beside the rest. [`nvlist`] decodes the packed list and [`layout`] the arrays in it, [`config`] turns
-//! them into the [`model`] of a pool, and [`redundancy`] and [`conditions`] evaluate that. [`listing`] parses lists of datasets and
+//! them into the [`model`] of a pool, and [`redundancy`], [`repair`] and [`conditions`] evaluate that. [`listing`] parses lists of datasets and
 //! snapshots, [`properties`] what is known of each of them, and [`kstat`] the files below
 //! `/proc/spl/kstat/zfs`.
 
@@ -17,6 +17,7 @@ pub mod model;
 pub mod nvlist;
 pub mod properties;
 pub mod redundancy;
+pub mod repair;
 pub mod reply;
 mod states;
 

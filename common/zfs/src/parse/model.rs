@@ -99,10 +99,16 @@ pub struct Vdev {
     pub path: Option<String>,
     /// The path of the slot.
     pub phys_path: Option<String>,
+    /// The name of its device in `/dev/disk/by-id` when it last worked.
+    pub devid: Option<String>,
+    /// ZFS was given the whole disk, not a partition.
+    pub whole_disk: bool,
     /// Its counters; absent if the reply has none.
     pub stats: Option<VdevStats>,
     /// It missed writes, and the resilver or rebuild that copies them has not finished.
     pub incomplete: bool,
+    /// It was attached and has never had all its data.
+    pub attached: bool,
     /// The running or last sequential rebuild of this top-level vdev.
     pub rebuild: Option<Copying>,
     /// The vdevs that it consists of; empty for a device.
@@ -146,6 +152,19 @@ impl Vdev {
     #[must_use]
     pub fn device(&self) -> Option<&str> {
         self.path.as_deref().and_then(|path| path.rsplit('/').next()).filter(|name| !name.is_empty())
+    }
+
+    /// Whether it works or, as a spare, works in the place of another device.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        self.serves() == Some(true) || self.class == Class::Spare && self.aux() == Some(Aux::Spared)
+    }
+
+    /// Whether its path is a name such as `/dev/sde`, which another disk may get once this one is gone.
+    #[must_use]
+    pub fn has_kernel_name(&self) -> bool {
+        self.kind == VdevKind::Disk
+            && self.path.as_deref().and_then(|path| path.strip_prefix("/dev/")).is_some_and(|name| !name.contains('/'))
     }
 
     /// This vdev and all vdevs below it, from the top down.

@@ -49,7 +49,9 @@ pub fn of_top(top: &Vdev) -> Option<Redundancy> {
     let (counted, designed) = match top.kind {
         VdevKind::Mirror => {
             let complete = count(&top.children, true)?;
-            (complete.saturating_sub(1), as_count(top.children.len()).saturating_sub(1))
+            // A disk that makes the mirror wider has not protected anything yet, so nothing was lost.
+            let sides = top.children.iter().filter(|side| !(side.attached && side.serves() == Some(true))).count();
+            (complete.saturating_sub(1), as_count(sides.max(1)) - 1)
         }
         VdevKind::Raidz(parity) | VdevKind::Draid(parity) => {
             let parity = i64::try_from(parity?).ok()?;
@@ -99,7 +101,7 @@ fn count(children: &[Vdev], wanted: bool) -> Option<i64> {
 }
 
 /// Whether a vdev works and has all its data; `None` if that is unknown.
-fn complete(vdev: &Vdev) -> Option<bool> {
+pub(super) fn complete(vdev: &Vdev) -> Option<bool> {
     match vdev.kind {
         VdevKind::Mirror | VdevKind::Replacing | VdevKind::Sparing => any(vdev.children.iter().map(complete)),
         VdevKind::Missing => Some(false),

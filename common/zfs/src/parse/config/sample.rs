@@ -11,6 +11,7 @@ pub(crate) mod place {
     pub(crate) const USABLE: usize = 5;
     pub(crate) const CHECKSUM_ERRORS: usize = 22;
     pub(crate) const SCAN_PROCESSED: usize = 26;
+    pub(crate) const RESILVER_DEFERRED: usize = 33;
     pub(crate) const REBUILD_PROCESSED: usize = 41;
 }
 

@@ -60,11 +60,15 @@ impl Reader<'_> {
 
     /// A vdev with everything below it. The depth is limited by the decoder.
     fn vdev(&mut self, list: &List<'_>, above: Inherited<'_>) -> Vdev {
-        let name = self.unique(name(list, above.name), list);
-        let mut vdev = self.node(list, name, above.class);
+        let mut vdev = self.node(list, name(own_name(list), above.name), above.class);
+        let name = match vdev.guid.filter(|_| has_lost_name(list, &vdev)) {
+            Some(guid) => name(guid.to_string(), above.name),
+            None => std::mem::take(&mut vdev.name),
+        };
+        vdev.name = self.unique(name, list);
         let children = list.lists("children");
         if children.is_empty() {
-            vdev.incomplete = self.incomplete(list, &vdev, above);
+            vdev.incomplete = self.incomplete(&vdev, above);
         }
         let below = Inherited { name: &vdev.name, ..above };
         vdev.children = children.iter().map(|child| self.vdev(child, below)).collect();
@@ -86,8 +90,11 @@ impl Reader<'_> {
             guid: list.number("guid"),
             path: list.text("path").map(|path| whole_disk(list, path)),
             phys_path: list.text("phys_path").map(str::to_owned),
+            devid: list.text("devid").map(str::to_owned),
+            whole_disk: list.number("whole_disk") == Some(1),
             stats,
             incomplete: false,
+            attached: list.get("resilver_txg").is_some() || list.get("rebuild_txg").is_some(),
             rebuild: None,
             children: Vec::new(),
         }
@@ -117,16 +124,15 @@ impl Reader<'_> {
     /// Whether a device lacks data. One that was attached has a mark until it is complete (`vdev_dtl_reassess` in OpenZFS
     /// `vdev.c`). One that came back has no mark, but is written to while a resilver is running; `zpool status` prints
     /// "(resilvering)" for it. This does not apply to a healthy disk that contains a part of a distributed spare.
-    fn incomplete(&self, list: &List<'_>, vdev: &Vdev, above: Inherited<'_>) -> bool {
-        let marked = list.get("resilver_txg").is_some() || list.get("rebuild_txg").is_some();
-        let Some(stats) = &vdev.stats else { return marked };
+    fn incomplete(&self, vdev: &Vdev, above: Inherited<'_>) -> bool {
+        let Some(stats) = &vdev.stats else { return vdev.attached };
         let own = !above.has_distributed_spare || vdev.kind == VdevKind::DistributedSpare;
         let written = |bytes: Option<u64>| own && bytes.is_some_and(|bytes| bytes > 0);
         let catching_up = stats.state == Some(VdevState::Online)
             && (stats.resilver_deferred == Some(true)
                 || self.resilvering && written(stats.scan_processed)
                 || above.rebuilding && written(stats.rebuild_processed));
-        marked || catching_up
+        vdev.attached || catching_up
     }
 
     /// `vdev_rebuild_state_t`: 0 none, 1 active, 2 canceled, 3 complete.
@@ -153,6 +159,14 @@ impl Reader<'_> {
     }
 }
 
+/// Whether the kernel's name for a device may belong to another disk by now: the device was absent at the import, or is a spare or
+/// cache that is gone.
+fn has_lost_name(list: &List<'_>, vdev: &Vdev) -> bool {
+    let is_apart = matches!(vdev.class, Class::Spare | Class::Cache);
+    let is_gone = vdev.serves() == Some(false) && !vdev.is_open();
+    vdev.has_kernel_name() && is_gone && (is_apart || list.get("not_present").is_some())
+}
+
 /// Whether a distributed spare is in use. It is listed beside the device that it replaces, one level below the other disks.
 fn has_distributed_spare(top: &List<'_>) -> bool {
     let places = top.lists("children").iter().flat_map(|place| place.lists("children"));
@@ -170,8 +184,7 @@ fn class(list: &List<'_>) -> Class {
 }
 
 /// The name of a node under its parent's.
-fn name(list: &List<'_>, above: &str) -> String {
-    let own = own_name(list);
+fn name(own: String, above: &str) -> String {
     if above.is_empty() { own } else { format!("{above}/{own}") }
 }
 

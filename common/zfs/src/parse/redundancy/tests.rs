@@ -45,6 +45,16 @@ fn raidz_and_draid_can_lose_their_parity() {
 }
 
 #[test]
+fn a_disk_that_makes_a_mirror_wider_counts_once_it_is_complete() {
+    for mark in ["resilver_txg", "rebuild_txg"] {
+        let new = || Node::disk("new").with(mark, Item::U64(9));
+        assert_eq!(redundancy_of(Node::new("mirror", vec![Node::disk("a"), new()])), Some((0, 0)));
+        let lost = Node::new("mirror", vec![Node::disk("a"), Node::disk("b").state(FAULTED), new()]);
+        assert_eq!(redundancy_of(lost), Some((0, 1)));
+    }
+}
+
+#[test]
 fn a_disk_with_errors_still_counts() {
     assert_eq!(redundancy_of(mirror(&[DEGRADED, ONLINE]).state(DEGRADED)), Some((1, 1)));
 }
@@ -138,7 +148,7 @@ fn a_group_without_devices_gives_no_redundancy() {
 #[test]
 fn the_state_of_the_kernel_limits_the_count() {
     // The mirror still works although no device is complete.
-    let stale = |name| Node::disk(name).with("resilver_txg", Item::U64(9));
+    let stale = |name| Node::disk(name).stat(place::RESILVER_DEFERRED, 1);
     assert_eq!(redundancy_of(Node::new("mirror", vec![stale("a"), stale("b")])), Some((0, 1)));
     // The vdev has failed although all devices work.
     assert_eq!(redundancy_of(Node::raidz(1, disks('a', 3)).state(CANT_OPEN)), Some((-1, 1)));
@@ -160,7 +170,7 @@ fn group() -> impl Strategy<Value = Node> {
     let device = prop_oneof![
         4 => Just(Node::disk("d")),
         1 => prop::sample::select(vec![OFFLINE, REMOVED, CANT_OPEN, FAULTED, DEGRADED]).prop_map(|state| Node::disk("d").state(state)),
-        1 => Just(Node::disk("d").with("resilver_txg", Item::U64(1))),
+        1 => Just(Node::disk("d").stat(place::RESILVER_DEFERRED, 1)),
     ];
     let place = prop_oneof![
         3 => device.clone(),

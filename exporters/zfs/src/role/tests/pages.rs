@@ -51,6 +51,8 @@ const NOT_RECORDED: &[&str] = &[
     // A sequential rebuild and a removal are over in a moment on small disks.
     "zfs_rebuild_progress_ratio",
     "zfs_removal_progress_ratio",
+    // These recordings have no block devices.
+    "zfs_disk_size_bytes",
     // A recording is a single moment, and this needs two.
     "zfs_pool_removed_timestamp_seconds",
 ];

@@ -1,0 +1,176 @@
+//! Finds out which physical disk each device of a pool is, and remembers it.
+//!
+//! The path of a device is believed only while the device is open. That of a disk that is gone may lead to any other.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use gjallarhorn_host::root::Root;
+use gjallarhorn_service::Timestamp;
+use gjallarhorn_service::recording::Recording;
+use gjallarhorn_zfs::parse::model::{Pool, Vdev, VdevKind};
+use gjallarhorn_zfs::parse::repair;
+
+use super::host::{Drive, Host, UDEV, only};
+use super::{Bays, Disk, Identity, Names, Udev, command};
+use crate::history::History;
+
+/// The disks of the host are read at least this often.
+const MAX_AGE: Duration = Duration::from_secs(3600);
+
+/// Reads the disks of the host, again whenever the kernel has announced a change of any device.
+pub(crate) struct Finder {
+    root: Root,
+    /// The disks, if they are up to date.
+    host: Option<Arc<Host>>,
+    /// The number of the kernel's last event, and since when it has that value.
+    event: Option<(String, Timestamp)>,
+    /// When the current round began, and in which round the disks were read.
+    round: Option<Timestamp>,
+    read: Option<Timestamp>,
+}
+
+/// udev has dealt with an event after this time.
+const SETTLED: Duration = Duration::from_secs(60);
+
+/// Where the devices of a pool are now.
+pub(crate) struct Places {
+    host: Arc<Host>,
+    /// The block devices that are open, by guid.
+    open: BTreeMap<u64, String>,
+}
+
+impl Finder {
+    pub(crate) fn new(root: &Path) -> Finder {
+        Finder { root: Root::new(root), host: None, event: None, round: None, read: None }
+    }
+
+    /// Drops what was read of the host unless it is known to be up to date. Blocks.
+    pub(crate) fn begin_round(&mut self, now: Timestamp) {
+        let number = self.root.text("sys/kernel/uevent_seqnum", 64).ok();
+        let same = self.event.take().filter(|(last, _)| number.as_ref() == Some(last));
+        let is_current = same
+            .as_ref()
+            .zip(self.read)
+            .is_some_and(|((_, since), read)| read.since(*since) >= SETTLED && now.since(read) < MAX_AGE);
+        if !is_current {
+            self.host = None;
+        }
+        self.event = same.or(number.map(|number| (number, now)));
+        self.round = Some(now);
+    }
+
+    /// Looks up the devices of a pool. Blocks.
+    pub(crate) fn find(&mut self, pool: &Pool) -> Places {
+        let host = self.host.get_or_insert_with(|| {
+            self.read = self.round;
+            Arc::new(Host::read(&self.root))
+        });
+        // The kernel calls the lost disks of a suspended pool online.
+        let is_open = pool.suspended.is_none() && pool.root.as_ref().and_then(Vdev::serves) == Some(true);
+        let open = devices(pool).filter(|(_, vdev)| is_open && vdev.is_open()).filter_map(|(guid, vdev)| {
+            // Any other path may be on a file system that hangs.
+            let end = self
+                .root
+                .end_of(vdev.path.as_deref()?.strip_prefix('/').filter(|path| path.starts_with("dev/"))?)
+                .ok()?;
+            Some((guid, end.strip_prefix("/dev/")?.to_owned()))
+        });
+        Places { host: Arc::clone(host), open: open.collect() }
+    }
+}
+
+/// Records the files from which the disks of these pools are read. Blocks.
+pub(crate) fn record(root: &Path, pools: &[Pool], recording: &Recording) {
+    let mut finder = Finder { root: Root::new(root).traced(), ..Finder::new(root) };
+    pools.iter().for_each(|pool| drop(finder.find(pool)));
+    let keep =
+        |path: &str, file: &[u8]| Some(if path.starts_with(UDEV) { Udev::shortened(file) } else { file.to_vec() });
+    finder.root.record(recording, keep);
+}
+
+/// The disks and files of a pool, with their guids. A spare that is in use is there twice.
+fn devices(pool: &Pool) -> impl Iterator<Item = (u64, &Vdev)> {
+    let devices = pool.vdevs().filter(|vdev| matches!(vdev.kind, VdevKind::Disk | VdevKind::File));
+    devices.filter_map(|vdev| Some((vdev.guid?, vdev)))
+}
+
+impl Places {
+    /// The disks of the pool `name`. Updates what the history knows of them.
+    pub(crate) fn disks(&self, name: &str, pool: &Pool, history: &mut History, bays: &Bays) -> Vec<Disk> {
+        let mut unkept = BTreeMap::new();
+        let found = self.remember(pool, history.disks_mut(name).unwrap_or(&mut unkept));
+        let connected = self.host.drives().map(|drive| &drive.identity);
+        let names = Names::new(connected, history.disks().chain(found.values().map(|(disk, _)| disk)), bays);
+        let repairs = repair::order(pool);
+        let disks = devices(pool).filter_map(|(guid, vdev)| {
+            let (identity, drive) = found.get(&guid)?;
+            let repair = (1..).zip(&repairs).find(|(_, repair)| std::ptr::eq(repair.device, vdev));
+            Some(Disk {
+                pool: name.to_owned(),
+                vdev: vdev.name.clone(),
+                guid,
+                state: vdev.state(),
+                bay: names.bay(identity),
+                name: names.of_device(identity, vdev, guid),
+                device: drive.map(|drive| drive.device.clone()),
+                replace: command::replace(name, vdev, guid, identity.partition),
+                repair: repair.map(|(order, repair)| (order, repair.step)),
+                identity: identity.clone(),
+            })
+        });
+        disks.collect()
+    }
+
+    /// The identity of each device, with its disk if that is connected. `known` has the identities that were read from the disks.
+    fn remember(&self, pool: &Pool, known: &mut BTreeMap<u64, Identity>) -> BTreeMap<u64, (Identity, Option<&Drive>)> {
+        let mut found = BTreeMap::new();
+        for (guid, vdev) in devices(pool) {
+            let here = self.locate(guid, known.get(&guid));
+            if let Some((block, drive)) = here {
+                // A disk that is dying, or that udev has not looked at yet, says less than it did.
+                let before = known.remove(&guid).filter(|before| !differs(before, drive)).unwrap_or_default();
+                let now = drive.identity.clone();
+                let (slot, bay) =
+                    if now.slot.is_some() { (now.slot, now.bay) } else { (before.slot, now.bay.or(before.bay)) };
+                let identity = Identity {
+                    serial: now.serial.or(before.serial),
+                    wwn: now.wwn.or(before.wwn),
+                    model: now.model.or(before.model),
+                    size: now.size.or(before.size),
+                    medium: now.medium,
+                    partition: self.host.partition(block).filter(|_| !vdev.whole_disk),
+                    slot,
+                    bay,
+                };
+                known.insert(guid, identity);
+            }
+            let identity = known.get(&guid).cloned().unwrap_or_else(|| Identity::of_vdev(vdev));
+            let same = || self.host.drives().find(|drive| drive.identity.is_same(&identity));
+            let drive = here.map(|(_, drive)| drive).or_else(same);
+            found.entry(guid).or_insert((identity, drive));
+        }
+        // In a report that could only be read in part, a missing disk may not be detached.
+        if pool.problems.is_empty() && pool.root.as_ref().and_then(Vdev::serves) == Some(true) {
+            known.retain(|guid, _| found.contains_key(guid));
+        }
+        found
+    }
+
+    /// The block device with this guid and its disk, if it is certain.
+    fn locate(&self, guid: u64, known: Option<&Identity>) -> Option<(&str, &Drive)> {
+        let is_other = |drive: &Drive| known.is_some_and(|known| differs(known, drive));
+        let labelled = || self.host.labelled(guid).map(|block| self.host.drive(block));
+        // ZFS may not have noticed yet that its disk was pulled and another one is in the slot. A copy of a disk has its label.
+        let open = self.open.get(&guid).and_then(|block| Some((block.as_str(), self.host.drive(block)?)));
+        open.filter(|(_, drive)| !is_other(drive) || !drive.is_probed || labelled().any(|other| other == Some(drive)))
+            .or_else(|| self.host.labelled(guid).next().zip(only(labelled()).filter(|drive| !is_other(drive))))
+    }
+}
+
+/// Whether `drive` has another serial number.
+fn differs(known: &Identity, drive: &Drive) -> bool {
+    known.serial.as_ref().zip(drive.identity.serial.as_ref()).is_some_and(|(known, now)| known != now)
+}
