@@ -2,18 +2,19 @@
 //! the last complete scrub (ZFS overwrites it with the next resilver or canceled scrub), and which disks still have to be
 //! resilvered.
 //!
-//! The kernel reports a disk that came back as ONLINE at once but begins its resilver seconds later. In between the pool seems
-//! to be healthy, so earlier reports are used to find out whether the disk has all its data.
-//!
 //! Pure functions; the role stores the history in the state folder.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_zfs::parse::model::{Pool, Scan, ScanFunction, ScanResult, Vdev};
+use gjallarhorn_zfs::parse::model::{Pool, Scan, ScanFunction, ScanResult};
 use serde::{Deserialize, Serialize};
+
+pub use outdated::Outdated;
+use outdated::mark;
 
 use crate::disks::Identity;
 
+mod outdated;
 #[cfg(test)]
 mod tests;
 mod visits;
@@ -48,7 +49,7 @@ pub struct PoolHistory {
     pub resilver: Option<u64>,
     /// Disks that were unavailable and are not resilvered yet, by guid.
     pub outdated: BTreeMap<u64, Outdated>,
-    /// The boot id when it was last seen.
+    /// The boot id when it was last seen open.
     pub boot: Option<String>,
     /// Since when it is absent.
     pub absent_since: Option<u64>,
@@ -62,6 +63,9 @@ pub struct PoolHistory {
     /// When it was last imported again after an export.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returned: Option<u64>,
+    /// Whether it was only seen while the kernel tried to open it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub never_open: bool,
     /// The physical disks of its devices, by guid.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub disks: BTreeMap<u64, Identity>,
@@ -121,13 +125,20 @@ impl History {
         known.filter_map(|(name, past)| Some((name.as_str(), past.removed?)))
     }
 
-    /// Notes that a pool is present.
+    /// Notes that a pool is present and open.
     pub fn saw(&mut self, pool: &str, present: Present<'_>) {
         let new = || PoolHistory { first_seen: present.now, ..PoolHistory::default() };
         let past = self.pools.entry(pool.to_owned()).or_insert_with(new);
         past.boot = present.boot.map(str::to_owned);
         past.returned = past.removed.map(|_| present.now).or(past.returned);
-        (past.absent_since, past.removed, past.forgotten) = (None, None, false);
+        (past.absent_since, past.removed, past.forgotten, past.never_open) = (None, None, false, false);
+    }
+
+    /// Notes that the kernel knows a pool and has not opened it. If it disappears, its import has failed: it is as missing, removed or
+    /// unknown as it was before.
+    pub fn saw_unopened(&mut self, pool: &str, present: Present<'_>) {
+        let new = || PoolHistory { first_seen: present.now, never_open: true, ..PoolHistory::default() };
+        self.pools.entry(pool.to_owned()).or_insert_with(new);
     }
 
     /// Notes that a pool is not expected any more. The history of its scrubs is kept.
@@ -142,6 +153,7 @@ impl History {
     pub fn miss(&mut self, present: Present<'_>) -> bool {
         let now = present.now;
         let mut decided = true;
+        self.pools.retain(|name, past| !past.never_open || present.pools.contains(name));
         let absent = self.pools.iter_mut().filter(|(name, _)| !present.pools.contains(*name));
         for past in absent.map(|(_, past)| past).filter(|past| past.may_be_removed(present.boot)) {
             // The clock may have been set back.
@@ -197,7 +209,7 @@ impl PoolHistory {
     fn update(&mut self, report: &Pool) {
         let finished = report.scan.as_ref().filter(|scan| scan.result == ScanResult::Finished);
         match finished {
-            Some(scan) if scan.function == ScanFunction::Scrub => self.scrubbed(scan),
+            Some(scan) if scan.function == ScanFunction::Scrub && has_read_all(scan, report) => self.scrubbed(scan),
             Some(scan) if scan.function == ScanFunction::Resilver => self.resilver = self.resilver.max(scan.end),
             _ => {}
         }
@@ -214,70 +226,13 @@ impl PoolHistory {
     }
 }
 
-/// A disk that missed no writes is not resilvered. If no resilver has begun after this many seconds, none is needed.
-const NO_RESILVER_SECONDS: u64 = 300;
-
-/// A disk that was unavailable, or whose resilver had to wait, in an earlier report.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Outdated {
-    /// When the last scan at that time had started. A scan with another start is newer.
-    scan: Option<u64>,
-    /// When the disk was available again, in seconds since 1970.
-    back: Option<u64>,
-}
-
-/// Marks the disks of `pool` that are available again and not resilvered yet as incomplete. `known` has the outdated disks by
-/// guid.
-fn mark(known: &mut BTreeMap<u64, Outdated>, pool: &mut Pool, now: u64) {
-    let scan = pool.scan.clone();
-    let whole = pool.problems.is_empty();
-    // Nothing is written to a pool that is not open, so its disks miss no writes.
-    let Some(root) = pool.root.as_mut().filter(|root| root.serves() == Some(true)) else { return };
-    let mut present = BTreeSet::new();
-    each_leaf(root, &mut |disk| {
-        let Some(guid) = disk.guid else { return };
-        present.insert(guid);
-        let outdated = is_outdated(known, guid, disk, scan.as_ref(), now);
-        disk.incomplete |= outdated;
-    });
-    // In a report that could only be read in part, a missing disk may not be detached.
-    if whole {
-        known.retain(|guid, _| present.contains(guid));
-    }
-}
-
-fn each_leaf(vdev: &mut Vdev, visit: &mut impl FnMut(&mut Vdev)) {
-    if vdev.is_leaf() {
-        visit(vdev);
-    }
-    for child in &mut vdev.children {
-        each_leaf(child, visit);
-    }
-}
-
-fn is_outdated(known: &mut BTreeMap<u64, Outdated>, guid: u64, disk: &Vdev, scan: Option<&Scan>, now: u64) -> bool {
-    let Some(serves) = disk.serves() else { return known.contains_key(&guid) };
-    let waits = disk.stats.as_ref().is_some_and(|stats| stats.resilver_deferred == Some(true));
-    if !serves || waits {
-        known.insert(guid, Outdated { scan: scan.and_then(|scan| scan.start), back: None });
-        return true;
-    }
-    let Some(outdated) = known.get_mut(&guid) else { return false };
-    // The clock may have been set back.
-    let back = outdated.back.map_or(now, |back| back.min(now));
-    outdated.back = Some(back);
-    let is_over = match scan.filter(|scan| scan.start != outdated.scan) {
-        Some(scan) if scan.function == ScanFunction::Resilver && scan.result == ScanResult::Running => false,
-        Some(scan) if scan.result == ScanResult::Finished && was_written(disk) => true,
-        _ => now - back >= NO_RESILVER_SECONDS,
-    };
-    if is_over {
-        known.remove(&guid);
-    }
-    !is_over
-}
-
-/// Whether the last scan wrote to this disk. Otherwise it was the resilver of another disk.
-fn was_written(disk: &Vdev) -> bool {
-    disk.stats.as_ref().and_then(|stats| stats.scan_processed).is_some_and(|bytes| bytes > 0)
+/// Whether a scrub has read all data, unlike `zpool scrub -C` and one of a range of dates. The kernel does not say so, and a complete
+/// one also reads less than was allocated at its start: not what was freed meanwhile, and not what a checkpoint holds.
+fn has_read_all(scan: &Scan, pool: &Pool) -> bool {
+    /// What even an empty pool has allocated for blocks that are being freed, in bytes.
+    const OVERHEAD: u64 = 4 << 20;
+    let Some((issued, total)) = scan.issued.zip(scan.total) else { return true };
+    let allocated = pool.space().map_or(total, |(_, now)| now.min(total));
+    let held = pool.checkpoint.as_ref().and_then(|checkpoint| checkpoint.space).unwrap_or(0);
+    issued.saturating_add(OVERHEAD) >= allocated.saturating_sub(held) / 5 * 4
 }

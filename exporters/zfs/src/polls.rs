@@ -24,11 +24,16 @@ const MIN_TIMEOUT: Duration = Duration::from_millis(50);
 /// begins seconds after its disk is back, and a fault is often followed by another.
 const SETTLED: Duration = Duration::from_secs(60);
 
+/// `ENOENT`.
+const NO_SUCH_POOL: i32 = 2;
+
 /// Reads the status of all pools in every round.
 pub(crate) struct Poller {
     zfs: Arc<Zfs>,
     kernel: Box<dyn AskKernel>,
     disks: Finder,
+    /// The pools that were found open in this round.
+    opened: BTreeSet<String>,
 }
 
 /// Data that all pools of a round share.
@@ -44,7 +49,7 @@ struct Round {
 
 impl Poller {
     pub(crate) fn new(zfs: Arc<Zfs>, kernel: Box<dyn AskKernel>) -> Poller {
-        Poller { disks: Finder::new(zfs.machine.root()), zfs, kernel }
+        Poller { disks: Finder::new(zfs.machine.root()), opened: BTreeSet::new(), zfs, kernel }
     }
 
     /// Reads the status of every pool. The round fails if no pool could be read.
@@ -58,6 +63,7 @@ impl Poller {
         let started = Timestamp::now();
         let round = Round { present, begun: now, started, features: machine.features().ok(), hostid: machine.hostid() };
         self.disks.begin_round(now);
+        self.opened.clear();
         let outcomes: Vec<_> = names.iter().map(|name| self.poll_pool(name, &round)).collect();
         let decided = self.update_presence(&round);
         let foreign = names.iter().filter_map(|name| self.zfs.last_report(name));
@@ -82,6 +88,9 @@ impl Poller {
         let begun = Timestamp::now();
         let state = self.zfs.machine.state(pool).ok().map(|word| word.state);
         let outcome = self.left(pool, round).and_then(|left| self.kernel.pool_stats(pool, left));
+        if self.has_opened(pool, &outcome) {
+            self.opened.insert(pool.to_owned());
+        }
         let outcome = outcome.and_then(|reply| {
             let report = read(pool, &reply)?;
             let writable = if self.is_open(pool, &reply, &report) { self.writable(pool, &report, round) } else { None };
@@ -97,6 +106,20 @@ impl Poller {
             self.zfs.results.blocked_since(POOL_STATS, pool, since);
         }
         outcome.map(drop)
+    }
+
+    /// Whether the import of a pool has succeeded. Until that is decided its state can be anything, and the kernel does not answer.
+    fn has_opened(&self, pool: &str, answer: &Result<Reply, Failure>) -> bool {
+        match answer {
+            Ok(reply) if !reply.packed.is_empty() => (reply.errno, reply.cookie) == (0, 0),
+            Ok(reply) if reply.errno == NO_SUCH_POOL => false,
+            Err(failure) if matches!(failure.kind, FailureKind::Timeout | FailureKind::Blocked) => false,
+            _ => {
+                self.zfs.machine.state(pool).is_ok_and(|word| {
+                    matches!(word.state, PoolState::Online | PoolState::Degraded | PoolState::Suspended)
+                })
+            }
+        }
     }
 
     /// How much can still be written to the pool; `None` if there is no answer. The alert rules then use the size of the pool
@@ -146,6 +169,9 @@ impl Poller {
 
     /// Updates the history of the pool from its status, and marks the disks that are incomplete according to the history.
     fn update_pool_history(&self, name: &str, pool: &mut Pool, round: &Round) {
+        if !self.opened.contains(name) {
+            return;
+        }
         let forgets = self.zfs.config.forgets(name);
         self.zfs.update_history(|history| {
             history.update(name, pool, self.present(round));
@@ -160,7 +186,8 @@ impl Poller {
     fn update_presence(&self, round: &Round) -> bool {
         let config = &self.zfs.config;
         self.zfs.update_history(|history| {
-            round.present.iter().for_each(|name| history.saw(name, self.present(round)));
+            self.opened.iter().for_each(|name| history.saw(name, self.present(round)));
+            round.present.iter().for_each(|name| history.saw_unopened(name, self.present(round)));
             config.forget.iter().for_each(|pool| history.forget(pool));
             history.set_removable(&config.removable);
             history.miss(self.present(round))

@@ -6,6 +6,9 @@
 use super::model::{Pool, Vdev, VdevKind, VdevState};
 use super::redundancy::{complete, holds_data, of_top};
 
+#[cfg(test)]
+mod tests;
+
 /// What to do about a device. Within equally weak vdevs, the steps are taken in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {

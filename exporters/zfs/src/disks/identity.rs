@@ -121,7 +121,8 @@ fn wwn(digits: &str) -> Option<String> {
 }
 
 /// The serial number in the page 0x80 of a SCSI disk: two bytes of header, two of length, and the text.
-pub(super) fn serial_of_page(page: &[u8]) -> Option<String> {
+#[must_use]
+pub fn serial_of_page(page: &[u8]) -> Option<String> {
     let [_, 0x80, high, low, rest @ ..] = page else { return None };
     serial_number(rest.get(..usize::from(u16::from_be_bytes([*high, *low])))?)
 }

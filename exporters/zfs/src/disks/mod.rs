@@ -13,6 +13,8 @@ mod finder;
 mod host;
 mod identity;
 mod names;
+#[cfg(test)]
+mod tests;
 
 use gjallarhorn_metrics::SnapshotBuilder;
 use gjallarhorn_zfs::parse::model::VdevState;
@@ -21,7 +23,7 @@ use gjallarhorn_zfs::parse::repair::Step;
 pub use bays::Bays;
 pub(crate) use finder::{Finder, record};
 pub use host::{Drive, Host};
-pub use identity::{Identity, Medium, Udev};
+pub use identity::{Identity, Medium, Udev, serial_of_page};
 pub use names::Names;
 
 use crate::families as f;

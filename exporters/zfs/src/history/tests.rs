@@ -1,4 +1,4 @@
-use gjallarhorn_zfs::parse::model::VdevState;
+use gjallarhorn_zfs::parse::model::{Vdev, VdevState};
 use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::parse::{config, redundancy};
 
@@ -291,4 +291,27 @@ fn a_detached_disk_is_only_forgotten_after_a_complete_report() {
     assert_eq!(known.len(), 1);
     mark(&mut known, &mut without(vec![]), 130);
     assert_eq!(known.len(), 0);
+}
+
+#[test]
+fn a_scrub_of_a_part_of_the_data_is_not_the_last_scrub() {
+    const MIB: u64 = 1 << 20;
+    // What it had to read, what it read, and what is allocated afterwards.
+    for (total, issued, allocated, counts) in [
+        (35, 1, 35, false),
+        (1000, 600, 1100, false),
+        (1000, 990, 5000, true),
+        // Snapshots were destroyed while it ran.
+        (1000, 300, 310, true),
+        // Most of an empty pool is space that is being freed.
+        (2, 0, 2, true),
+    ] {
+        let mut report = pool(&[], Some((ScanFunction::Scrub, ScanResult::Finished, 500)));
+        let scan = report.scan.as_mut().unwrap();
+        (scan.total, scan.issued, scan.end) = (Some(total * MIB), Some(issued * MIB), Some(600));
+        report.root.as_mut().unwrap().stats.as_mut().unwrap().allocated = Some(allocated * MIB);
+        let mut history = History::default();
+        update(&mut history, "tank", &report);
+        assert_eq!(history.pool("tank").unwrap().scrub.is_some(), counts, "{issued} of {total}");
+    }
 }

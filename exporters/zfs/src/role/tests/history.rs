@@ -162,3 +162,31 @@ fn the_name_of_an_import_on_trial_is_no_pool() {
     stage.round(at(0)).unwrap();
     assert!(!stage.page(at(0)).contains("$import"));
 }
+
+#[test]
+fn an_import_that_fails_leaves_a_pool_missing_or_unknown() {
+    // While the kernel tries, the state is that of the disks that it has found. It answers with an error number in the end.
+    let tries =
+        [("TRANSITIONING", Behaviour::Answers), ("DEGRADED", Behaviour::Errno(2)), ("ONLINE", Behaviour::Hangs)];
+    for ((state, behaviour), was_here) in tries.iter().flat_map(|one| [(one, true), (one, false)]) {
+        let (first, root) = (booted("first"), booted("second"));
+        let stage = Stage::new(first.path(), &Config::default());
+        if was_here {
+            let _ = stage.round(at(0));
+        }
+        let stage = Stage::restarted(root.path(), &Config::default(), stage.state);
+        let folder = root.path().join("proc/spl/kstat/zfs/tank");
+        fs::write(folder.join("state"), format!("{state}\n")).unwrap();
+        fs::create_dir_all(root.path().join("dev/zfs")).unwrap();
+        fs::write(root.path().join("dev/zfs/tank.pool_stats"), "errno=2 cookie=0\n").unwrap();
+        stage.set_behaviour(behaviour.clone());
+        let _ = stage.round(at(100));
+        fs::remove_dir_all(folder).unwrap();
+        for seconds in [104, 200, 9000] {
+            stage.round(at(seconds)).unwrap();
+            let page = stage.page(at(seconds));
+            let wanted = if was_here { [Some("0"), Some("1"), None] } else { [None; 3] };
+            assert_eq!([IMPORTED, EXPECTED, REMOVED].map(|one| value(&page, one)), wanted, "{state} at {seconds}");
+        }
+    }
+}

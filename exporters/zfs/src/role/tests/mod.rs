@@ -1,5 +1,6 @@
 //! Tests of the role with recorded machines and a fake kernel that can fail.
 
+mod disks;
 mod failures;
 mod history;
 mod interval;
