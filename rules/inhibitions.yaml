@@ -25,6 +25,9 @@ inhibit_rules:
   - source_matchers: [alertname="ZfsRedundancyExhausted"]
     target_matchers: [alertname="ZfsPoolDegraded"]
     equal: [instance, pool]
+  - source_matchers: [alertname=~"ZfsRedundancyExhausted|ZfsPoolDegraded"]
+    target_matchers: [alertname="ZfsDeviceErrors", state="degraded"]
+    equal: [instance, pool]
   # Damaged files come from the errors of a disk.
   - source_matchers: [alertname="ZfsDataErrors"]
     target_matchers: [alertname="ZfsDeviceErrors"]

@@ -27,13 +27,14 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: raidz2-0/wwn-0x5000c500a0000003, disk: wwn-0x5000c500a0000003}
             exp_annotations:
               evidence: "fault 600 600 ZfsDiskSlow/warning/gjallarhorn-exporter/odin/tank/raidz2-0/wwn-0x5000c500a0000003\ninterval 60"
-              summary: "odin: disk …0003 in pool tank took over 30 s to answer. Check its cable, then run smartctl"
+              summary: "odin: disk …0003 in pool tank is very slow to answer. Check its cable and SMART"
               over: "odin: disk …0003 in pool tank, slow disk alert cleared"
               action: >-
-                Find the cause: `smartctl -a DISK` and `dmesg -T | tail -50`. If the disk is old, replace it before it fails.
+                Find the cause: `smartctl -a DISK` and `dmesg -T | tail -50`. If it is the disk, replace it before it fails:
+                `zpool replace tank OLD NEW`.
               description: >-
-                Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) answered 2 requests only after more than 30 seconds
-                within the last hour. One slow disk slows down the whole pool.
+                Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) had 2 slow requests within the last hour: it took over
+                30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
               runbook_url: /runbooks/ZfsDiskSlow
       - {alertname: ZfsDiskSlow, eval_time: 1h25m, exp_alerts: []}
 
@@ -64,16 +65,16 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: wwn-0x5000c500a0000009, class: spare, disk: wwn-0x5000c500a0000009}
             exp_annotations:
               evidence: "fault 600 600 ZfsSpareFailed/warning/gjallarhorn-exporter/odin/tank/wwn-0x5000c500a0000009\ninterval 60"
-              summary: "odin: spare disk …0009 of pool tank failed, it cannot take over. Replace it"
-              over: "odin: spare disk …0009 of pool tank, alert cleared"
+              summary: "odin: spare disk of pool tank failed, it cannot take over. Replace it"
+              over: "odin: spare disk of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
               description: "When the next disk of tank fails, nothing takes its place."
               runbook_url: /runbooks/ZfsSpareFailed
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: loki, pool: tank, vdev: nvme0n1, class: cache, disk: nvme0n1}
             exp_annotations:
               evidence: "fault 600 600 ZfsSpareFailed/warning/gjallarhorn-exporter/loki/tank/nvme0n1\ninterval 60"
-              summary: "loki: cache disk nvme0n1 of pool tank failed. Replace it"
-              over: "loki: cache disk nvme0n1 of pool tank, alert cleared"
+              summary: "loki: cache disk of pool tank failed. Replace it"
+              over: "loki: cache disk of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
               description: "The data of tank is safe, reading it may be slower."
               runbook_url: /runbooks/ZfsSpareFailed

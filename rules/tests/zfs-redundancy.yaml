@@ -29,11 +29,11 @@ tests:
           - exp_labels: &degraded {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: tank, state: degraded}
             exp_annotations:
               evidence: "fault 90 90 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
-              summary: "odin: pool tank lost a disk (…0003 gone), can lose 1 more. See zpool status tank"
+              summary: "odin: pool tank lost a disk, can lose 1 more. See zpool status tank"
               <<: &words
                 over: "odin: pool tank, DEGRADED alert cleared"
-                action: "See which disk failed and why: `zpool status tank`. Replace it: `zpool replace tank OLD NEW`."
-                description: "tank still serves all its data, but with fewer disks than it was built with."
+                action: &general "See which disk failed and why: `zpool status tank`. Replace it: `zpool replace tank OLD NEW`. If a resilver is running, let it finish."
+                description: "tank still serves all its data, but with fewer sound disks than it was built with."
                 runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsPoolDegraded
         eval_time: 4m
@@ -42,19 +42,17 @@ tests:
             exp_annotations:
               evidence: "fault 240 240 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost 2 disks (…0003 gone), can lose 0 more. See zpool status tank"
+              summary: "odin: pool tank lost 2 disks, can lose 0 more. See zpool status tank"
       - alertname: ZfsRedundancyExhausted
         eval_time: 3m15s
         exp_alerts:
-          - exp_labels: &exhausted {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank}
+          - exp_labels: &exhausted {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: raidz2-0}
             exp_annotations:
-              evidence: "fault 195 195 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
-              summary: "odin: pool tank DEGRADED, can lose 0 more disks. Replace …0003 now"
+              evidence: "fault 195 195 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 15"
+              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
               <<: &last
                 over: "odin: pool tank, lost redundancy alert cleared"
-                action: >-
-                  Find the failed disk: `zpool status tank`. Replace it: `zpool replace tank OLD NEW`. If a resilver is
-                  running, let it finish.
+                action: *general
                 description: >-
                   One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost.
                 runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -87,7 +85,7 @@ tests:
             exp_annotations:
               evidence: "fault 15 15 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. Spare is resilvering"
+              summary: "odin: pool tank lost a disk, can lose 1 more. Spare is resilvering"
       - alertname: ZfsPoolDegraded
         eval_time: 2m
         exp_alerts:
@@ -95,7 +93,7 @@ tests:
             exp_annotations:
               evidence: "fault 120 120 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. Spare is resilvering, 3 h left"
+              summary: "odin: pool tank lost a disk, can lose 1 more. Spare is resilvering, 3 h left"
       - alertname: ZfsPoolDegraded
         eval_time: 10m
         exp_alerts:
@@ -103,7 +101,7 @@ tests:
             exp_annotations:
               evidence: "fault 600 600 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. Resilvering"
+              summary: "odin: pool tank lost a disk, can lose 1 more. Resilvering"
       - alertname: ZfsPoolDegraded
         eval_time: 15m
         exp_alerts:
@@ -111,13 +109,13 @@ tests:
             exp_annotations:
               evidence: "fault 900 900 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. A spare has taken over"
+              summary: "odin: pool tank lost a disk, can lose 1 more. A spare has taken over"
       - alertname: ZfsRedundancyExhausted
         eval_time: 2m
         exp_alerts:
           - exp_labels: *exhausted
             exp_annotations:
-              evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
+              evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/raidz2-0\ninterval 15"
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. Resilvering, 3 h left"
 
@@ -148,9 +146,9 @@ tests:
             exp_annotations:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost a disk (sdb gone), can lose 1 more. See zpool status tank"
+              summary: "odin: pool tank lost a disk, can lose 1 more. See zpool status tank"
 
-  - name: a disk taken offline by hand is brought back, not replaced; without names the words still hold
+  - name: the kernel name of a disk is not told; without a list of disks the words still hold
     interval: 15s
     input_series:
       - series: zfs_vdev_redundancy_remaining{job="gjallarhorn-exporter",instance="odin",pool="tank",vdev="mirror-0"}
@@ -165,17 +163,17 @@ tests:
       - alertname: ZfsRedundancyExhausted
         eval_time: 1m
         exp_alerts:
-          - exp_labels: *exhausted
+          - exp_labels: &mirror {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-0}
             exp_annotations:
-              evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
+              evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               <<: *last
-              summary: "odin: pool tank DEGRADED, can lose 0 more disks. Bring sdb online now"
+              summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
       - alertname: ZfsRedundancyExhausted
         eval_time: 4m
         exp_alerts:
-          - exp_labels: *exhausted
+          - exp_labels: *mirror
             exp_annotations:
-              evidence: "fault 240 240 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
+              evidence: "fault 240 240 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               <<: *last
               summary: "odin: pool tank DEGRADED, can lose 0 more disks. See zpool status tank"
       - alertname: ZfsPoolDegraded
@@ -185,7 +183,7 @@ tests:
             exp_annotations:
               evidence: "fault 60 60 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost a disk (sdb offline). Bring it online"
+              summary: "odin: pool tank lost a disk. See zpool status tank"
       - alertname: ZfsPoolDegraded
         eval_time: 4m
         exp_alerts:
@@ -218,7 +216,7 @@ tests:
         eval_time: 1m
         exp_samples:
           - labels: >-
-              ALERTS{alertname="ZfsRedundancyExhausted",alertstate="firing",severity="critical",job="gjallarhorn-exporter",instance="odin",pool="mixed"}
+              ALERTS{alertname="ZfsRedundancyExhausted",alertstate="firing",severity="critical",job="gjallarhorn-exporter",instance="odin",pool="mixed",vdev="mirror-0"}
             value: 1
 
   - name: a report that stops does not heal a pool, a dead half that is detached does
@@ -264,8 +262,8 @@ tests:
               over: 'odin: pool a b"} or up{x=", DEGRADED alert cleared'
               action: >-
                 See which disk failed and why: `zpool status 'a b"} or up{x="'`. Replace it: `zpool replace 'a b"} or up{x="' OLD
-                NEW`.
-              description: 'a b"} or up{x=" still serves all its data, but with fewer disks than it was built with.'
+                NEW`. If a resilver is running, let it finish.
+              description: 'a b"} or up{x=" still serves all its data, but with fewer sound disks than it was built with.'
               runbook_url: /runbooks/ZfsPoolDegraded
 
   - name: a disk that is back is resilvered, and the pool says ONLINE; the time left has a unit that fits
@@ -285,25 +283,25 @@ tests:
       - alertname: ZfsRedundancyExhausted
         eval_time: 1m
         exp_alerts:
-          - exp_labels: *exhausted
+          - exp_labels: *mirror
             exp_annotations:
-              evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
+              evidence: "fault 60 60 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 2 h left"
       - alertname: ZfsRedundancyExhausted
         eval_time: 2m
         exp_alerts:
-          - exp_labels: *exhausted
+          - exp_labels: *mirror
             exp_annotations:
-              evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
+              evidence: "fault 120 120 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 99 min left"
       - alertname: ZfsRedundancyExhausted
         eval_time: 5m
         exp_alerts:
-          - exp_labels: *exhausted
+          - exp_labels: *mirror
             exp_annotations:
-              evidence: "fault 300 300 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank\ninterval 15"
+              evidence: "fault 300 300 ZfsRedundancyExhausted/critical/gjallarhorn-exporter/odin/tank/mirror-0\ninterval 15"
               <<: *last
               summary: "odin: pool tank can lose 0 more disks. Resilvering, 1 min left"
 
@@ -326,4 +324,4 @@ tests:
             exp_annotations:
               evidence: "fault 300 300 ZfsPoolDegraded/warning/gjallarhorn-exporter/odin/tank\ninterval 15"
               <<: *words
-              summary: "odin: pool tank lost a log device (nvme0n1), can lose 2 more. See zpool status tank"
+              summary: "odin: pool tank lost a log device, can lose 2 more. See zpool status tank"

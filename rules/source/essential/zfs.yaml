@@ -1,10 +1,10 @@
 # ZFS pools: what has failed, what may fail next, and what needs attention this week.
 #
 # How these rules are made, so that a new one is made the same way:
-# - One alert per pool (per disk for ZfsDeviceErrors). Names of disks go into the annotations, not into the labels: an alert
-#   whose labels change is a new alert.
+# - One alert per pool, vdev or disk. What can change while it fires goes into the annotations, not into the labels.
 # - Every join says `on (job, instance, pool)`: two hosts may each have a pool of the same name.
-# - A command that can be copied puts a pool's name in quotes if it has a space: `reReplaceAll "^(.* .*)$" "'$1'"`.
+# - A command that can be copied has the term `pool`, which puts the name in quotes if it has a space.
+# - The exporter names a disk and decides which comes first. No alert depends on that: an older exporter does neither.
 # - `summary` is the line on a locked phone: host, what, consequence or number, first thing to do; at most 100 characters.
 # - `over` is the line when the alert ends; at most 80 characters. It says that the alert cleared, never that the pool is fine:
 #   a pool that is no longer SUSPENDED may still be DEGRADED.
@@ -42,6 +42,57 @@ groups:
           or zfs_pool_allocated_bytes / zfs_pool_size_bytes
           unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
         ))
+      # Parts of texts.
+      pool: >-
+        {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}
+      # The matchers of the pool in a query, and their values.
+      here: job=%q,instance=%q,pool=%q
+      values: $labels.job $labels.instance $labels.pool
+      order: zfs_disk_info{${here}} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{${here},vdev=~%q})
+      # Sets $repairs to the disks that need attention and whose `vdev` matches $below, and $first to the first of them.
+      repairs: >-
+        {{ $repairs := query (printf `sort(${order})` ${values} ${values} $below) -}}
+        {{ $first := query (printf `bottomk(1, ${order})` ${values} ${values} $below) -}}
+        {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step }}{{ $name = .Labels.name }}{{ end -}}
+      is_resilvering: >-
+        query (printf `zfs_pool_condition{${here},condition=~"resilvering|rebuilding"} == 1` ${values})
+      time_left: >-
+        {{- range query (printf `ceil(zfs_scan_remaining_seconds{${here},function="resilver"} / 60) < 100` ${values}) }}, {{ .Value }} min left{{ end }}
+        {{- range query (printf `ceil((zfs_scan_remaining_seconds{${here},function="resilver"} > 5940) / 3600)` ${values}) }}, {{ .Value }} h left{{ end }}
+      repair: >-
+        {{ range $first -}}
+        {{ if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status ${pool}`.
+        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear ${pool}`. A new disk cannot be filled without it.
+        {{- else if eq $step "online" }}Run `zpool online ${pool} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
+        {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose:
+        `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} ${pool} {{ .Labels.guid }}`.
+        {{- end }}
+        {{- else }}See which disk failed and why: `zpool status ${pool}`. Replace it: `zpool replace ${pool} OLD NEW`. If a resilver is running, let it finish.
+        {{- end }}
+      # What else is known of the disk that is the dot.
+      facts: >-
+        {{ with .Labels.model }}{{ . }}, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{${here},vdev=%q})` ${values} .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ with .Labels.serial }}serial {{ . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}
+      repair_list: >-
+        {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is
+        {{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} (${facts}).{{ end }}{{ end }}
+      # The disks of a pool that is out of service. The kernel may still call them online.
+      lost_list: >-
+        {{- with query (printf `topk(12, zfs_disk_info{${here}} and on (vdev) (zfs_vdev_damaged{${here}} or zfs_vdev_errors_total{${here},type=~"read|write"} > 0))` ${values} ${values} ${values}) }} Failed:
+        {{ range $at, $disk := sortByLabel "name" . }}{{ if $at }}; {{ end }}{{ .Labels.name }}{{ end }}.{{ end }}
+      # Without `zfs_disk_info` the end of its path, which is right as long as the disk is in use.
+      disk: >-
+        {{ range $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }}
+      # For an alert about one disk. Sets $info to its `zfs_disk_info`, or to the last one if the disk was replaced or the report is missing.
+      info: >-
+        {{ $info := query (printf `topk(1, zfs_disk_info{${here},vdev=%q} or on () last_over_time(zfs_disk_info{${here},vdev=%q}[1h]))` ${values} $labels.vdev ${values} $labels.vdev) -}}
+      smartctl: >-
+        `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
+      replace: >-
+        {{ range $info }}`{{ .Labels.replace }}`, where NEW is the new disk{{ else }}`zpool replace ${pool} OLD NEW`{{ end }}
+      described: >-
+        {{ range $info }}The disk (${facts}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
     rules:
       - alert: ZfsPoolSuspended
         # Read at each scrape without a lock, so it fires even while every `zpool` command hangs.
@@ -69,11 +120,12 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, SUSPENDED alert cleared
           action: >-
-            Reconnect the disks (cable, power, enclosure), then run `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+            Reconnect the disks (cable, power, enclosure), then run `zpool clear ${pool}`.
             Do not reboot before that: unsaved writes are still in memory.
           description: >-
             Too many disks of {{ $labels.pool }} failed at once. ZFS holds all writes until they are back, and programs that
             write to the pool hang. Data already on disk is safe.
+            ${lost_list}
           runbook_url: /runbooks/ZfsPoolSuspended
 
       - alert: ZfsPoolUnavailable
@@ -100,7 +152,11 @@ groups:
         healthy: |-
           zfs_pool_state
           unless on (job, instance, pool) ${out_of_service}
-        removed: ${pool_removed}
+        # One that was never open is not reported as exported.
+        removed: |-
+          ${pool_removed}
+          or ${open} and on (job, instance) zfs_up == 1
+          unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state)
         labels:
           severity: critical
         annotations:
@@ -113,10 +169,11 @@ groups:
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, UNAVAILABLE alert cleared
           action: >-
             See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run
-            `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+            `zpool clear ${pool}`.
           description: >-
             {{ $labels.pool }} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the
             disks are back.
+            ${lost_list}
           runbook_url: /runbooks/ZfsPoolUnavailable
 
       - alert: ZfsPoolStalled
@@ -159,11 +216,11 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} is not imported, its data is unavailable.
-            Run zpool import {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}
+            Run zpool import ${pool}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, missing pool alert cleared
           action: >-
-            See which pools can be imported: `zpool import`. Then run `zpool import {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+            See which pools can be imported: `zpool import`. Then run `zpool import ${pool}`.
           description: >-
             {{ $labels.pool }} was here before the last boot, or is named in the exporter's configuration, and is not imported now.
           runbook_url: /runbooks/ZfsPoolMissing
@@ -189,43 +246,47 @@ groups:
           runbook_url: /runbooks/ZfsPoolRemoved
 
       - alert: ZfsRedundancyExhausted
-        # Per top-level vdev, not per pool: next to a single disk, a mirror that lost one side would go unnoticed. Detaching the failed disk
-        # ends the alert.
+        # One alert for each top-level vdev: Alertmanager does not send a changed text, so the disk of a second vdev would not be told.
+        # Detaching the failed disk ends the alert.
         expr: |-
-          min by (job, instance, pool) (
+          min by (job, instance, pool, vdev) (
             ${redundancy}
           ) <= 0
-        identity: [job, instance, pool]
+        # A new side of the mirror protects nothing until it is resilvered.
+        while: |-
+          min by (job, instance, pool, vdev) (
+            zfs_vdev_redundancy_remaining and on (job, instance, pool, vdev) zfs_vdev_info{type="mirror"}
+          ) <= 0
+        identity: [job, instance, pool, vdev]
+        # The pool has a number only if all its vdevs have one. Then a vdev without one is no longer there.
         healthy: |-
-          zfs_vdev_redundancy_remaining
-          and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed
+          on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
+          or ${open} and on (job, instance, pool) (zfs_pool_redundancy_remaining and on (job, instance, pool) zfs_vdev_redundancy_designed)
+          unless on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
         removed: ${pool_removed}
         labels:
           severity: critical
         annotations:
           summary: >-
+            {{ $below := print $labels.vdev "/.*" }}${repairs}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
-            {{- if query (printf `zfs_pool_state{instance=%q,pool=%q,state="degraded"} == 1` $labels.instance $labels.pool) }} DEGRADED,{{ end }}
+            {{- if query (printf `zfs_pool_state{${here},state="degraded"} == 1` ${values}) }} DEGRADED,{{ end }}
             can lose 0 more disks.
-            {{ if query (printf `zfs_pool_condition{instance=%q,pool=%q,condition=~"resilvering|rebuilding"} == 1` $labels.instance $labels.pool) -}}
-            Resilvering
-            {{- range query (printf `ceil(zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"} / 60) < 100` $labels.instance $labels.pool) }}, {{ .Value }} min left{{ end }}
-            {{- range query (printf `ceil((zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"} > 5940) / 3600)` $labels.instance $labels.pool) }}, {{ .Value }} h left{{ end }}
-            {{- else -}}
-            {{ with query (printf `zfs_vdev_damaged{instance=%q,pool=%q} == 1 unless on (vdev) zfs_vdev_info{instance=%q,pool=%q,class="log"}` $labels.instance $labels.pool $labels.instance $labels.pool) -}}
-            {{ with . | sortByLabel "vdev" | first -}}
-            {{ if eq .Labels.state "offline" }}Bring {{ else }}Replace {{ end -}}
-            {{ reReplaceAll "^.{8,}(.{4})$" "…$1" .Labels.disk }}
-            {{- if eq .Labels.state "offline" }} online{{ end }} now
-            {{- end }}{{ else }}See zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
-            {{- end }}
+            {{ if eq $step "replace" }}Replace {{ $name }} now
+            {{- else if eq $step "online" }}Bring {{ $name }} online now
+            {{- else if eq $step "reconnect" }}Reconnect {{ $name }} now
+            {{- else if or (eq $step "wait") (${is_resilvering}) }}Resilvering
+            ${time_left}
+            {{- else }}See zpool status ${pool}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared
           action: >-
-            Find the failed disk: `zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Replace it: `zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`.
-            If a resilver is running, let it finish.
+            {{ $below := print $labels.vdev "/.*" }}${repairs}
+            ${repair}
           description: >-
+            {{ $below := print $labels.vdev "/.*" }}${repairs}
             One vdev of {{ $labels.pool }} has no redundancy left. If another of its disks fails, the whole pool is lost.
+            ${repair_list}
           runbook_url: /runbooks/ZfsRedundancyExhausted
 
       - alert: ZfsPoolDegraded
@@ -249,29 +310,36 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $lost := query (printf `zfs_vdev_damaged{instance=%q,pool=%q} == 1 unless on (vdev) zfs_vdev_info{instance=%q,pool=%q,class="log"}` $labels.instance $labels.pool $labels.instance $labels.pool) | sortByLabel "vdev" -}}
-            {{ $log := query (printf `zfs_vdev_damaged{instance=%q,pool=%q} == 1` $labels.instance $labels.pool) | sortByLabel "vdev" -}}
+            {{ $below := ".*" }}${repairs}
+            {{ $lost := query (printf `zfs_vdev_damaged{${here}} == 1 unless on (vdev) zfs_vdev_info{${here},class="log"}` ${values} ${values}) -}}
+            {{ $log := query (printf `zfs_vdev_damaged{${here}} == 1` ${values}) -}}
+            {{ $spare := query (printf `zfs_pool_spares{${here},state="inuse"} > 0` ${values}) -}}
+            {{ $alone := false }}{{ if eq (len $repairs) 1 }}{{ $alone = ne (first $repairs).Labels.state "online" }}{{ end -}}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
-            {{- if $lost }} lost {{ if eq (len $lost) 1 }}a disk{{ else }}{{ len $lost }} disks{{ end }}
-            {{- with first $lost }} ({{ reReplaceAll "^.{8,}(.{4})$" "…$1" .Labels.disk }} {{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}){{ end }}
-            {{- else if $log }} lost a log device ({{ reReplaceAll "^.{8,}(.{4})$" "…$1" (first $log).Labels.disk }})
+            {{- if gt (len $lost) 1 }} lost {{ len $lost }} disks{{ $alone = false }}
+            {{- else if $lost }} lost a disk
+            {{- else if $log }} lost a log device
+            {{- else if $alone }} has a disk with
+            {{ range query (printf `sum(zfs_vdev_errors_total{${here},vdev=%q,type=~"read|write|checksum"}) > 1` ${values} (first $repairs).Labels.vdev) }}{{ .Value }} {{ end }}errors
             {{- else }} DEGRADED{{ end }}
-            {{- range query (printf `zfs_pool_redundancy_remaining{instance=%q,pool=%q} >= 0` $labels.instance $labels.pool) }}, can lose {{ .Value }} more{{ end -}}
+            {{- if $alone }} ({{ $name }}){{ end }}
+            {{- range query (printf `zfs_pool_redundancy_remaining{${here}} >= 0` ${values}) }}, can lose {{ .Value }} more{{ end -}}
             .
-            {{ if query (printf `zfs_pool_condition{instance=%q,pool=%q,condition=~"resilvering|rebuilding"} == 1` $labels.instance $labels.pool) -}}
-            {{ if query (printf `zfs_pool_spares{instance=%q,pool=%q,state="inuse"} > 0` $labels.instance $labels.pool) }}Spare is resilvering{{ else }}Resilvering{{ end }}
-            {{- range query (printf `ceil(zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"} / 60) < 100` $labels.instance $labels.pool) }}, {{ .Value }} min left{{ end }}
-            {{- range query (printf `ceil((zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"} > 5940) / 3600)` $labels.instance $labels.pool) }}, {{ .Value }} h left{{ end }}
-            {{- else if query (printf `zfs_pool_spares{instance=%q,pool=%q,state="inuse"} > 0` $labels.instance $labels.pool) }}A spare has taken over
-            {{- else if and $lost (eq (first $lost).Labels.state "offline") }}Bring it online
-            {{- else }}See zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}{{ end }}
+            {{ if eq $step "replace" }}Replace {{ if $alone }}it{{ else }}{{ $name }} first{{ end }}
+            {{- else if eq $step "online" }}Bring {{ if $alone }}it{{ else }}{{ $name }}{{ end }} online
+            {{- else if or (eq $step "wait") (${is_resilvering}) }}{{ if $spare }}Spare is resilvering{{ else }}Resilvering{{ end }}
+            ${time_left}
+            {{- else if $spare }}A spare has taken over
+            {{- else }}See zpool status ${pool}{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared
           action: >-
-            See which disk failed and why: `zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Replace it:
-            `zpool replace {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} OLD NEW`.
+            {{ $below := ".*" }}${repairs}
+            ${repair}
           description: >-
-            {{ $labels.pool }} still serves all its data, but with fewer disks than it was built with.
+            {{ $below := ".*" }}${repairs}
+            {{ $labels.pool }} still serves all its data, but with fewer sound disks than it was built with.
+            ${repair_list}
           runbook_url: /runbooks/ZfsPoolDegraded
 
       - alert: ZfsDataErrors
@@ -289,22 +357,27 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, damaged files alert cleared
           action: >-
-            List the files as root: `zpool status -v {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Restore each from a backup or a snapshot, then run
-            `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+            List the files as root: `zpool status -v ${pool}`. Restore each from a backup or a snapshot, then run
+            `zpool scrub ${pool}`.
           description: >-
             ZFS found data on {{ $labels.pool }} that it could not repair from any copy. Reading it returns an error. All other data
             is fine.
           runbook_url: /runbooks/ZfsDataErrors
 
       - alert: ZfsDeviceErrors
-        # Only disks that are online: errors of a disk that was taken out belong to ZfsPoolDegraded. Two minutes let zed take it out first.
+        # Only disks in use: errors of a disk that was taken out belong to ZfsPoolDegraded. Two minutes let zed take it out first.
+        # One that ZFS has marked has the label `state`, by which ZfsPoolDegraded explains it.
         # Fires until the errors are cleared, as in `zpool status`, or the disk is replaced; an import or a clear resets the counters.
         for: 2m
         expr: |-
           (
             ${disk_errors}
-          ) > 0
-          and on (job, instance, pool, vdev) zfs_vdev_state{state="online"} == 1
+          )
+          * on (job, instance, pool, vdev) group_left (state) (
+            max by (job, instance, pool, vdev, state) (zfs_vdev_state{state="degraded"} == 1)
+            or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
+          )
+          > 0
         while: ${disk_errors} > 0
         identity: [job, instance, pool, vdev]
         healthy: |-
@@ -315,17 +388,19 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$" "…$1" $labels.disk }} in pool
-            {{ $labels.pool }} has {{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}. Check its cable,
-            then run smartctl
+            ${info}
+            {{ stripPort $labels.instance }}: disk ${disk} in pool
+            {{ $labels.pool }} has {{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}.
+            {{ if $labels.state }}ZFS calls it DEGRADED{{ else }}Check its cable and SMART{{ end }}
           over: >-
-            {{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$" "…$1" $labels.disk }} in pool
-            {{ $labels.pool }}, disk errors alert cleared
+            ${info}
+            {{ stripPort $labels.instance }}: disk ${disk} in pool {{ $labels.pool }}, errors alert cleared
           action: >-
-            Find the cause: `zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}` and `smartctl -a DISK`. When it is fixed:
-            `zpool clear {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`.
+            ${info}
+            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}`. If it is the disk: ${replace}.
           description: >-
-            Disk {{ $labels.disk }} ({{ $labels.vdev }}) has had read, write or checksum errors since the pool was imported or last
+            ${info}
+            ${described} has had read, write or checksum errors since the pool was imported or last
             cleared. ZFS repaired what it could from the other disks.
           runbook_url: /runbooks/ZfsDeviceErrors
 
@@ -352,16 +427,18 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$" "…$1" $labels.disk }} in pool
-            {{ $labels.pool }} took over 30 s to answer. Check its cable, then run smartctl
+            ${info}
+            {{ stripPort $labels.instance }}: disk ${disk} in pool {{ $labels.pool }} is very slow to answer. Check its cable and SMART
           over: >-
-            {{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$" "…$1" $labels.disk }} in pool
-            {{ $labels.pool }}, slow disk alert cleared
+            ${info}
+            {{ stripPort $labels.instance }}: disk ${disk} in pool {{ $labels.pool }}, slow disk alert cleared
           action: >-
-            Find the cause: `smartctl -a DISK` and `dmesg -T | tail -50`. If the disk is old, replace it before it fails.
+            ${info}
+            Find the cause: ${smartctl} and `dmesg -T | tail -50`. If it is the disk, replace it before it fails: ${replace}.
           description: >-
-            Disk {{ $labels.disk }} ({{ $labels.vdev }}) answered {{ $value }} {{ if eq $value 1.0 }}request{{ else }}requests{{ end }}
-            only after more than 30 seconds within the last hour. One slow disk slows down the whole pool.
+            ${info}
+            ${described} had {{ $value }} slow {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it took
+            over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
           runbook_url: /runbooks/ZfsDiskSlow
 
       - alert: ZfsSpareFailed
@@ -382,18 +459,23 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool
+            ${info}
+            {{ stripPort $labels.instance }}: {{ $labels.class }} disk{{ range $info }} ({{ .Labels.name }}){{ end }} of pool
             {{ $labels.pool }} failed
             {{- if eq $labels.class "spare" }}, it cannot take over{{ end }}. Replace it
           over: >-
-            {{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool
+            ${info}
+            {{ stripPort $labels.instance }}: {{ $labels.class }} disk{{ range $info }} ({{ .Labels.name }}){{ end }} of pool
             {{ $labels.pool }}, alert cleared
           action: >-
-            See what is wrong with it: `zpool status {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Remove it with
-            `zpool remove`, then add a new one.
+            ${info}
+            {{ range $info }}Check its cable. If it does not come back: `{{ .Labels.replace }}`, where NEW is the new disk.
+            {{- else }}See what is wrong with it: `zpool status ${pool}`. Remove it with `zpool remove`, then add a new one.{{ end }}
           description: >-
+            ${info}
             {{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool }} fails, nothing takes its place.
             {{- else }}The data of {{ $labels.pool }} is safe, reading it may be slower.{{ end }}
+            {{- range $info }} Disk: ${facts}.{{ end }}
           runbook_url: /runbooks/ZfsSpareFailed
 
       - alert: ZfsResilverStalled
@@ -418,7 +500,7 @@ groups:
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, stalled resilver alert cleared
           action: >-
             Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v
-            {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }} 5`.
+            ${pool} 5`.
           description: >-
             Until the resilver has finished, {{ $labels.pool }} can lose fewer disks than it was built for.
           runbook_url: /runbooks/ZfsResilverStalled
@@ -448,14 +530,14 @@ groups:
         annotations:
           summary: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} not scrubbed for {{ $value }} days.
-            Run zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}
+            Run zpool scrub ${pool}
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, overdue scrub alert cleared
           action: >-
             {{ if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
-            Import the pool, run `zpool scrub -w {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`, and wait 20 seconds before you export it again.
+            Import the pool, run `zpool scrub -w ${pool}`, and wait 20 seconds before you export it again.
             {{- else -}}
-            Start one: `zpool scrub {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Then find out why none ran:
+            Start one: `zpool scrub ${pool}`. Then find out why none ran:
             `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{ end }}
           description: >-
             A scrub reads all data and repairs silent corruption while there is still a good copy.
@@ -479,7 +561,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, ${percent} % full alert cleared
           action: >-
-            See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Delete the oldest snapshots first.
+            See what takes up the space: `zfs list -o space -r ${pool}`. Delete the oldest snapshots first.
           description: >-
             ZFS slows down above 90 %, and writes fail when the pool is full.
           runbook_url: /runbooks/ZfsPoolCapacity
@@ -512,7 +594,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, almost full alert cleared
           action: >-
-            See what takes up the space: `zfs list -o space -r {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}`. Delete snapshots, or files that you can
+            See what takes up the space: `zfs list -o space -r ${pool}`. Delete snapshots, or files that you can
             recreate.
           description: >-
             The pool is full, or will be within ${hours} hours at this rate. Then every write fails with "no space left on device".

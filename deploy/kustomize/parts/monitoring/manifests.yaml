@@ -5129,7 +5129,9 @@ spec:
           )
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"}
-            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
+            and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
+            or gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"} and on (job, instance) zfs_up == 1
+            unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state),
             "alert_state", "removed", "", ""
           )
         labels:
@@ -5209,19 +5211,25 @@ spec:
         record: gjallarhorn:alert:observed
       - expr: |-
           label_replace(label_join(
-            min by (job, instance, pool) (
+            min by (job, instance, pool, vdev) (
               zfs_vdev_redundancy_remaining
               and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed > 0
-            ) <= 0,
-            "alert_id", "/", "job", "instance", "pool"
+            ) <= 0
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, pool, vdev) (
+              min by (job, instance, pool, vdev) (
+                zfs_vdev_redundancy_remaining and on (job, instance, pool, vdev) zfs_vdev_info{type="mirror"}
+              ) <= 0
+            )
+            and on (job, instance, pool, vdev) gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"},
+            "alert_id", "/", "job", "instance", "pool", "vdev"
           ), "alert_state", "fault", "", "")
           # Without the fault, an alert ends only if data shows health.
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"}
-            and on (job, instance, pool) (
-              zfs_vdev_redundancy_remaining
-              and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed
-            ),
+            and on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
+            or gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"} and on (job, instance, pool) (zfs_pool_redundancy_remaining and on (job, instance, pool) zfs_vdev_redundancy_designed)
+            unless on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed),
             "alert_state", "healthy", "", ""
           )
           or on (alert_id) label_replace(
@@ -5298,8 +5306,12 @@ spec:
             (
               sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
               * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
-            ) > 0
-            and on (job, instance, pool, vdev) zfs_vdev_state{state="online"} == 1
+            )
+            * on (job, instance, pool, vdev) group_left (state) (
+              max by (job, instance, pool, vdev, state) (zfs_vdev_state{state="degraded"} == 1)
+              or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
+            )
+            > 0
             # Once the alert fires, this keeps it firing.
             or on (job, instance, pool, vdev) (
               sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
@@ -5631,9 +5643,14 @@ spec:
           action: 'Reconnect the disks (cable, power, enclosure), then run `zpool clear
             {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. Do not reboot before
             that: unsaved writes are still in memory.'
-          description: Too many disks of {{ $labels.pool }} failed at once. ZFS holds all
+          description: 'Too many disks of {{ $labels.pool }} failed at once. ZFS holds all
             writes until they are back, and programs that write to the pool hang. Data already
-            on disk is safe.
+            on disk is safe. {{- with query (printf `topk(12, zfs_disk_info{job=%q,instance=%q,pool=%q}
+            and on (vdev) (zfs_vdev_damaged{job=%q,instance=%q,pool=%q} or zfs_vdev_errors_total{job=%q,instance=%q,pool=%q,type=~"read|write"}
+            > 0))` $labels.job $labels.instance $labels.pool $labels.job $labels.instance
+            $labels.pool $labels.job $labels.instance $labels.pool) }} Failed: {{ range
+            $at, $disk := sortByLabel "name" . }}{{ if $at }}; {{ end }}{{ .Labels.name
+            }}{{ end }}.{{ end }}'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolSuspended",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolSuspended",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolSuspended",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolSuspended/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
@@ -5664,7 +5681,13 @@ spec:
             (cable, power), then run `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool
             }}`.'
           description: '{{ $labels.pool }} has fewer disks than it needs, or its metadata
-            is damaged. Nothing on it can be read until the disks are back.'
+            is damaged. Nothing on it can be read until the disks are back. {{- with query
+            (printf `topk(12, zfs_disk_info{job=%q,instance=%q,pool=%q} and on (vdev) (zfs_vdev_damaged{job=%q,instance=%q,pool=%q}
+            or zfs_vdev_errors_total{job=%q,instance=%q,pool=%q,type=~"read|write"} > 0))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $labels.job $labels.instance $labels.pool) }} Failed: {{ range $at, $disk :=
+            sortByLabel "name" . }}{{ if $at }}; {{ end }}{{ .Labels.name }}{{ end }}.{{
+            end }}'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolUnavailable",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolUnavailable",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolUnavailable/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
@@ -5753,11 +5776,48 @@ spec:
           severity: info
       - alert: ZfsRedundancyExhausted
         annotations:
-          action: 'Find the failed disk: `zpool status {{ reReplaceAll "^(.* .*)$" "''$1''"
-            $labels.pool }}`. Replace it: `zpool replace {{ reReplaceAll "^(.* .*)$" "''$1''"
-            $labels.pool }} OLD NEW`. If a resilver is running, let it finish.'
-          description: One vdev of {{ $labels.pool }} has no redundancy left. If another
-            of its disks fails, the whole pool is lost.
+          action: '{{ $below := print $labels.vdev "/.*" }}{{ $repairs := query (printf
+            `sort(zfs_disk_info{job=%q,instance=%q,pool=%q} * on (vdev) group_left (step,
+            state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $first := query (printf `bottomk(1, zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step
+            }}{{ $name = .Labels.name }}{{ end -}} {{ range $first -}} {{ if eq $step "wait"
+            }}Let the resilver finish, and pull no disk until then. Its progress: `zpool
+            status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. {{- else if eq
+            $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run
+            `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. A new disk
+            cannot be filled without it. {{- else if eq $step "online" }}Run `zpool online
+            {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} {{ .Labels.guid }}`. If
+            the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the
+            new disk. {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`,
+            where NEW is the new disk. If only a cable was loose: `zpool {{ if match "faulted|degraded"
+            .Labels.state }}clear{{ else }}online{{ end }} {{ reReplaceAll "^(.* .*)$" "''$1''"
+            $labels.pool }} {{ .Labels.guid }}`. {{- end }} {{- else }}See which disk failed
+            and why: `zpool status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.
+            Replace it: `zpool replace {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool
+            }} OLD NEW`. If a resilver is running, let it finish. {{- end }}'
+          description: '{{ $below := print $labels.vdev "/.*" }}{{ $repairs := query (printf
+            `sort(zfs_disk_info{job=%q,instance=%q,pool=%q} * on (vdev) group_left (step,
+            state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $first := query (printf `bottomk(1, zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step
+            }}{{ $name = .Labels.name }}{{ end -}} One vdev of {{ $labels.pool }} has no
+            redundancy left. If another of its disks fails, the whole pool is lost. {{-
+            range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online")
+            }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is {{ reReplaceAll
+            "removed|cant_open|closed" "gone" .Labels.state }}{{ if eq .Labels.step "spared"
+            }}, a spare has its data{{ end }} ({{ with .Labels.model }}{{ . }}, {{ end -}}
+            {{ range query (printf `max(zfs_disk_size_bytes{job=%q,instance=%q,pool=%q,vdev=%q})`
+            $labels.job $labels.instance $labels.pool .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)"
+            "$1 " (humanize .Value) }}B, {{ end -}} {{ with .Labels.serial }}serial {{ .
+            }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}).{{ end }}{{ end
+            }}'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsRedundancyExhausted",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsRedundancyExhausted",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsRedundancyExhausted/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
@@ -5765,22 +5825,28 @@ spec:
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy
             alert cleared'
           runbook_url: /runbooks/ZfsRedundancyExhausted
-          summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} {{- if query
-            (printf `zfs_pool_state{instance=%q,pool=%q,state="degraded"} == 1` $labels.instance
-            $labels.pool) }} DEGRADED,{{ end }} can lose 0 more disks. {{ if query (printf
-            `zfs_pool_condition{instance=%q,pool=%q,condition=~"resilvering|rebuilding"}
-            == 1` $labels.instance $labels.pool) -}} Resilvering {{- range query (printf
-            `ceil(zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"} /
-            60) < 100` $labels.instance $labels.pool) }}, {{ .Value }} min left{{ end }}
-            {{- range query (printf `ceil((zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"}
-            > 5940) / 3600)` $labels.instance $labels.pool) }}, {{ .Value }} h left{{ end
-            }} {{- else -}} {{ with query (printf `zfs_vdev_damaged{instance=%q,pool=%q}
-            == 1 unless on (vdev) zfs_vdev_info{instance=%q,pool=%q,class="log"}` $labels.instance
-            $labels.pool $labels.instance $labels.pool) -}} {{ with . | sortByLabel "vdev"
-            | first -}} {{ if eq .Labels.state "offline" }}Bring {{ else }}Replace {{ end
-            -}} {{ reReplaceAll "^.{8,}(.{4})$" "…$1" .Labels.disk }} {{- if eq .Labels.state
-            "offline" }} online{{ end }} now {{- end }}{{ else }}See zpool status {{ reReplaceAll
-            "^(.* .*)$" "''$1''" $labels.pool }}{{ end }} {{- end }}'
+          summary: '{{ $below := print $labels.vdev "/.*" }}{{ $repairs := query (printf
+            `sort(zfs_disk_info{job=%q,instance=%q,pool=%q} * on (vdev) group_left (step,
+            state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $first := query (printf `bottomk(1, zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step
+            }}{{ $name = .Labels.name }}{{ end -}} {{ stripPort $labels.instance }}: pool
+            {{ $labels.pool }} {{- if query (printf `zfs_pool_state{job=%q,instance=%q,pool=%q,state="degraded"}
+            == 1` $labels.job $labels.instance $labels.pool) }} DEGRADED,{{ end }} can lose
+            0 more disks. {{ if eq $step "replace" }}Replace {{ $name }} now {{- else if
+            eq $step "online" }}Bring {{ $name }} online now {{- else if eq $step "reconnect"
+            }}Reconnect {{ $name }} now {{- else if or (eq $step "wait") (query (printf
+            `zfs_pool_condition{job=%q,instance=%q,pool=%q,condition=~"resilvering|rebuilding"}
+            == 1` $labels.job $labels.instance $labels.pool)) }}Resilvering {{- range query
+            (printf `ceil(zfs_scan_remaining_seconds{job=%q,instance=%q,pool=%q,function="resilver"}
+            / 60) < 100` $labels.job $labels.instance $labels.pool) }}, {{ .Value }} min
+            left{{ end }} {{- range query (printf `ceil((zfs_scan_remaining_seconds{job=%q,instance=%q,pool=%q,function="resilver"}
+            > 5940) / 3600)` $labels.job $labels.instance $labels.pool) }}, {{ .Value }}
+            h left{{ end }} {{- else }}See zpool status {{ reReplaceAll "^(.* .*)$" "''$1''"
+            $labels.pool }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="ZfsRedundancyExhausted",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="ZfsRedundancyExhausted",severity="critical"} >= 0
@@ -5790,11 +5856,45 @@ spec:
           severity: critical
       - alert: ZfsPoolDegraded
         annotations:
-          action: 'See which disk failed and why: `zpool status {{ reReplaceAll "^(.* .*)$"
-            "''$1''" $labels.pool }}`. Replace it: `zpool replace {{ reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool }} OLD NEW`.'
-          description: '{{ $labels.pool }} still serves all its data, but with fewer disks
-            than it was built with.'
+          action: '{{ $below := ".*" }}{{ $repairs := query (printf `sort(zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $first := query (printf `bottomk(1, zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step
+            }}{{ $name = .Labels.name }}{{ end -}} {{ range $first -}} {{ if eq $step "wait"
+            }}Let the resilver finish, and pull no disk until then. Its progress: `zpool
+            status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. {{- else if eq
+            $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run
+            `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`. A new disk
+            cannot be filled without it. {{- else if eq $step "online" }}Run `zpool online
+            {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} {{ .Labels.guid }}`. If
+            the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the
+            new disk. {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`,
+            where NEW is the new disk. If only a cable was loose: `zpool {{ if match "faulted|degraded"
+            .Labels.state }}clear{{ else }}online{{ end }} {{ reReplaceAll "^(.* .*)$" "''$1''"
+            $labels.pool }} {{ .Labels.guid }}`. {{- end }} {{- else }}See which disk failed
+            and why: `zpool status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.
+            Replace it: `zpool replace {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool
+            }} OLD NEW`. If a resilver is running, let it finish. {{- end }}'
+          description: '{{ $below := ".*" }}{{ $repairs := query (printf `sort(zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $first := query (printf `bottomk(1, zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step
+            }}{{ $name = .Labels.name }}{{ end -}} {{ $labels.pool }} still serves all its
+            data, but with fewer sound disks than it was built with. {{- range $at, $disk
+            := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at
+            }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is {{ reReplaceAll "removed|cant_open|closed"
+            "gone" .Labels.state }}{{ if eq .Labels.step "spared" }}, a spare has its data{{
+            end }} ({{ with .Labels.model }}{{ . }}, {{ end -}} {{ range query (printf `max(zfs_disk_size_bytes{job=%q,instance=%q,pool=%q,vdev=%q})`
+            $labels.job $labels.instance $labels.pool .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)"
+            "$1 " (humanize .Value) }}B, {{ end -}} {{ with .Labels.serial }}serial {{ .
+            }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}).{{ end }}{{ end
+            }}'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsPoolDegraded",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsPoolDegraded",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsPoolDegraded/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
@@ -5802,29 +5902,40 @@ spec:
           over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert
             cleared'
           runbook_url: /runbooks/ZfsPoolDegraded
-          summary: '{{ $lost := query (printf `zfs_vdev_damaged{instance=%q,pool=%q} ==
-            1 unless on (vdev) zfs_vdev_info{instance=%q,pool=%q,class="log"}` $labels.instance
-            $labels.pool $labels.instance $labels.pool) | sortByLabel "vdev" -}} {{ $log
-            := query (printf `zfs_vdev_damaged{instance=%q,pool=%q} == 1` $labels.instance
-            $labels.pool) | sortByLabel "vdev" -}} {{ stripPort $labels.instance }}: pool
-            {{ $labels.pool }} {{- if $lost }} lost {{ if eq (len $lost) 1 }}a disk{{ else
-            }}{{ len $lost }} disks{{ end }} {{- with first $lost }} ({{ reReplaceAll "^.{8,}(.{4})$"
-            "…$1" .Labels.disk }} {{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state
-            }}){{ end }} {{- else if $log }} lost a log device ({{ reReplaceAll "^.{8,}(.{4})$"
-            "…$1" (first $log).Labels.disk }}) {{- else }} DEGRADED{{ end }} {{- range query
-            (printf `zfs_pool_redundancy_remaining{instance=%q,pool=%q} >= 0` $labels.instance
-            $labels.pool) }}, can lose {{ .Value }} more{{ end -}} . {{ if query (printf
-            `zfs_pool_condition{instance=%q,pool=%q,condition=~"resilvering|rebuilding"}
-            == 1` $labels.instance $labels.pool) -}} {{ if query (printf `zfs_pool_spares{instance=%q,pool=%q,state="inuse"}
-            > 0` $labels.instance $labels.pool) }}Spare is resilvering{{ else }}Resilvering{{
-            end }} {{- range query (printf `ceil(zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"}
-            / 60) < 100` $labels.instance $labels.pool) }}, {{ .Value }} min left{{ end
-            }} {{- range query (printf `ceil((zfs_scan_remaining_seconds{instance=%q,pool=%q,function="resilver"}
-            > 5940) / 3600)` $labels.instance $labels.pool) }}, {{ .Value }} h left{{ end
-            }} {{- else if query (printf `zfs_pool_spares{instance=%q,pool=%q,state="inuse"}
-            > 0` $labels.instance $labels.pool) }}A spare has taken over {{- else if and
-            $lost (eq (first $lost).Labels.state "offline") }}Bring it online {{- else }}See
-            zpool status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}{{ end }}'
+          summary: '{{ $below := ".*" }}{{ $repairs := query (printf `sort(zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $first := query (printf `bottomk(1, zfs_disk_info{job=%q,instance=%q,pool=%q}
+            * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{job=%q,instance=%q,pool=%q,vdev=~%q}))`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool
+            $below) -}} {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step
+            }}{{ $name = .Labels.name }}{{ end -}} {{ $lost := query (printf `zfs_vdev_damaged{job=%q,instance=%q,pool=%q}
+            == 1 unless on (vdev) zfs_vdev_info{job=%q,instance=%q,pool=%q,class="log"}`
+            $labels.job $labels.instance $labels.pool $labels.job $labels.instance $labels.pool)
+            -}} {{ $log := query (printf `zfs_vdev_damaged{job=%q,instance=%q,pool=%q} ==
+            1` $labels.job $labels.instance $labels.pool) -}} {{ $spare := query (printf
+            `zfs_pool_spares{job=%q,instance=%q,pool=%q,state="inuse"} > 0` $labels.job
+            $labels.instance $labels.pool) -}} {{ $alone := false }}{{ if eq (len $repairs)
+            1 }}{{ $alone = ne (first $repairs).Labels.state "online" }}{{ end -}} {{ stripPort
+            $labels.instance }}: pool {{ $labels.pool }} {{- if gt (len $lost) 1 }} lost
+            {{ len $lost }} disks{{ $alone = false }} {{- else if $lost }} lost a disk {{-
+            else if $log }} lost a log device {{- else if $alone }} has a disk with {{ range
+            query (printf `sum(zfs_vdev_errors_total{job=%q,instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})
+            > 1` $labels.job $labels.instance $labels.pool (first $repairs).Labels.vdev)
+            }}{{ .Value }} {{ end }}errors {{- else }} DEGRADED{{ end }} {{- if $alone }}
+            ({{ $name }}){{ end }} {{- range query (printf `zfs_pool_redundancy_remaining{job=%q,instance=%q,pool=%q}
+            >= 0` $labels.job $labels.instance $labels.pool) }}, can lose {{ .Value }} more{{
+            end -}} . {{ if eq $step "replace" }}Replace {{ if $alone }}it{{ else }}{{ $name
+            }} first{{ end }} {{- else if eq $step "online" }}Bring {{ if $alone }}it{{
+            else }}{{ $name }}{{ end }} online {{- else if or (eq $step "wait") (query (printf
+            `zfs_pool_condition{job=%q,instance=%q,pool=%q,condition=~"resilvering|rebuilding"}
+            == 1` $labels.job $labels.instance $labels.pool)) }}{{ if $spare }}Spare is
+            resilvering{{ else }}Resilvering{{ end }} {{- range query (printf `ceil(zfs_scan_remaining_seconds{job=%q,instance=%q,pool=%q,function="resilver"}
+            / 60) < 100` $labels.job $labels.instance $labels.pool) }}, {{ .Value }} min
+            left{{ end }} {{- range query (printf `ceil((zfs_scan_remaining_seconds{job=%q,instance=%q,pool=%q,function="resilver"}
+            > 5940) / 3600)` $labels.job $labels.instance $labels.pool) }}, {{ .Value }}
+            h left{{ end }} {{- else if $spare }}A spare has taken over {{- else }}See zpool
+            status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="ZfsPoolDegraded",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="ZfsPoolDegraded",severity="warning"} >= 15
@@ -5858,22 +5969,48 @@ spec:
           severity: critical
       - alert: ZfsDeviceErrors
         annotations:
-          action: 'Find the cause: `zpool status {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool
-            }}` and `smartctl -a DISK`. When it is fixed: `zpool clear {{ reReplaceAll "^(.*
-            .*)$" "''$1''" $labels.pool }}`.'
-          description: Disk {{ $labels.disk }} ({{ $labels.vdev }}) has had read, write
-            or checksum errors since the pool was imported or last cleared. ZFS repaired
-            what it could from the other disks.
+          action: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} Find the cause: `smartctl -a {{ $path := "DISK"
+            }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print
+            "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`. If it was
+            a cable: `zpool clear {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }}`.
+            If it is the disk: {{ range $info }}`{{ .Labels.replace }}`, where NEW is the
+            new disk{{ else }}`zpool replace {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool
+            }} OLD NEW`{{ end }}.'
+          description: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ range $info }}The disk ({{ with .Labels.model
+            }}{{ . }}, {{ end -}} {{ range query (printf `max(zfs_disk_size_bytes{job=%q,instance=%q,pool=%q,vdev=%q})`
+            $labels.job $labels.instance $labels.pool .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)"
+            "$1 " (humanize .Value) }}B, {{ end -}} {{ with .Labels.serial }}serial {{ .
+            }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk
+            {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} has had read, write or checksum
+            errors since the pool was imported or last cleared. ZFS repaired what it could
+            from the other disks.'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsDeviceErrors",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsDeviceErrors",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsDeviceErrors/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
             interval {{ printf "%.0f" .Value }}{{ end }}
-          over: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
-            "…$1" $labels.disk }} in pool {{ $labels.pool }}, disk errors alert cleared'
+          over: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ stripPort $labels.instance }}: disk {{ range
+            $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1"
+            (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool
+            {{ $labels.pool }}, errors alert cleared'
           runbook_url: /runbooks/ZfsDeviceErrors
-          summary: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
-            "…$1" $labels.disk }} in pool {{ $labels.pool }} has {{ $value }} {{ if eq $value
-            1.0 }}error{{ else }}errors{{ end }}. Check its cable, then run smartctl'
+          summary: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ stripPort $labels.instance }}: disk {{ range
+            $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1"
+            (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool
+            {{ $labels.pool }} has {{ $value }} {{ if eq $value 1.0 }}error{{ else }}errors{{
+            end }}. {{ if $labels.state }}ZFS calls it DEGRADED{{ else }}Check its cable
+            and SMART{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="ZfsDeviceErrors",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="ZfsDeviceErrors",severity="warning"} >= 120
@@ -5883,21 +6020,46 @@ spec:
           severity: warning
       - alert: ZfsDiskSlow
         annotations:
-          action: 'Find the cause: `smartctl -a DISK` and `dmesg -T | tail -50`. If the
-            disk is old, replace it before it fails.'
-          description: Disk {{ $labels.disk }} ({{ $labels.vdev }}) answered {{ $value }}
-            {{ if eq $value 1.0 }}request{{ else }}requests{{ end }} only after more than
-            30 seconds within the last hour. One slow disk slows down the whole pool.
+          action: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} Find the cause: `smartctl -a {{ $path := "DISK"
+            }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print
+            "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}` and `dmesg
+            -T | tail -50`. If it is the disk, replace it before it fails: {{ range $info
+            }}`{{ .Labels.replace }}`, where NEW is the new disk{{ else }}`zpool replace
+            {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.pool }} OLD NEW`{{ end }}.'
+          description: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ range $info }}The disk ({{ with .Labels.model
+            }}{{ . }}, {{ end -}} {{ range query (printf `max(zfs_disk_size_bytes{job=%q,instance=%q,pool=%q,vdev=%q})`
+            $labels.job $labels.instance $labels.pool .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)"
+            "$1 " (humanize .Value) }}B, {{ end -}} {{ with .Labels.serial }}serial {{ .
+            }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}){{ else }}Disk
+            {{ $labels.disk }} ({{ $labels.vdev }}){{ end }} had {{ $value }} slow {{ if
+            eq $value 1.0 }}request{{ else }}requests{{ end }} within the last hour: it
+            took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow
+            disk slows down the whole pool.'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsDiskSlow",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsDiskSlow",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsDiskSlow/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
             interval {{ printf "%.0f" .Value }}{{ end }}
-          over: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
-            "…$1" $labels.disk }} in pool {{ $labels.pool }}, slow disk alert cleared'
+          over: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ stripPort $labels.instance }}: disk {{ range
+            $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1"
+            (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool
+            {{ $labels.pool }}, slow disk alert cleared'
           runbook_url: /runbooks/ZfsDiskSlow
-          summary: '{{ stripPort $labels.instance }}: disk {{ reReplaceAll "^.{8,}(.{4})$"
-            "…$1" $labels.disk }} in pool {{ $labels.pool }} took over 30 s to answer. Check
-            its cable, then run smartctl'
+          summary: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ stripPort $labels.instance }}: disk {{ range
+            $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1"
+            (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }} in pool
+            {{ $labels.pool }} is very slow to answer. Check its cable and SMART'
         expr: |-
           gjallarhorn:alert:value{alertname="ZfsDiskSlow",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="ZfsDiskSlow",severity="warning"} >= 0
@@ -5907,21 +6069,42 @@ spec:
           severity: warning
       - alert: ZfsSpareFailed
         annotations:
-          action: 'See what is wrong with it: `zpool status {{ reReplaceAll "^(.* .*)$"
-            "''$1''" $labels.pool }}`. Remove it with `zpool remove`, then add a new one.'
-          description: '{{ if eq $labels.class "spare" }}When the next disk of {{ $labels.pool
-            }} fails, nothing takes its place. {{- else }}The data of {{ $labels.pool }}
-            is safe, reading it may be slower.{{ end }}'
+          action: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ range $info }}Check its cable. If it does
+            not come back: `{{ .Labels.replace }}`, where NEW is the new disk. {{- else
+            }}See what is wrong with it: `zpool status {{ reReplaceAll "^(.* .*)$" "''$1''"
+            $labels.pool }}`. Remove it with `zpool remove`, then add a new one.{{ end }}'
+          description: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ if eq $labels.class "spare" }}When the next
+            disk of {{ $labels.pool }} fails, nothing takes its place. {{- else }}The data
+            of {{ $labels.pool }} is safe, reading it may be slower.{{ end }} {{- range
+            $info }} Disk: {{ with .Labels.model }}{{ . }}, {{ end -}} {{ range query (printf
+            `max(zfs_disk_size_bytes{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance
+            $labels.pool .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)
+            }}B, {{ end -}} {{ with .Labels.serial }}serial {{ . }}{{ else }}serial unknown{{
+            end }}, guid {{ .Labels.guid }}.{{ end }}'
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsSpareFailed",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsSpareFailed",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsSpareFailed",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsSpareFailed/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))` }}
             interval {{ printf "%.0f" .Value }}{{ end }}
-          over: '{{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll
-            "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool {{ $labels.pool }}, alert cleared'
+          over: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ stripPort $labels.instance }}: {{ $labels.class
+            }} disk{{ range $info }} ({{ .Labels.name }}){{ end }} of pool {{ $labels.pool
+            }}, alert cleared'
           runbook_url: /runbooks/ZfsSpareFailed
-          summary: '{{ stripPort $labels.instance }}: {{ $labels.class }} disk {{ reReplaceAll
-            "^.{8,}(.{4})$" "…$1" $labels.disk }} of pool {{ $labels.pool }} failed {{-
-            if eq $labels.class "spare" }}, it cannot take over{{ end }}. Replace it'
+          summary: '{{ $info := query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}
+            or on () last_over_time(zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q}[1h]))`
+            $labels.job $labels.instance $labels.pool $labels.vdev $labels.job $labels.instance
+            $labels.pool $labels.vdev) -}} {{ stripPort $labels.instance }}: {{ $labels.class
+            }} disk{{ range $info }} ({{ .Labels.name }}){{ end }} of pool {{ $labels.pool
+            }} failed {{- if eq $labels.class "spare" }}, it cannot take over{{ end }}.
+            Replace it'
         expr: |-
           gjallarhorn:alert:value{alertname="ZfsSpareFailed",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="ZfsSpareFailed",severity="warning"} >= 300
