@@ -2,9 +2,10 @@
 
 #![no_main]
 
+use gjallarhorn_role_zfs::disks::Identity;
 use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
 use gjallarhorn_zfs::parse::reply::Reply;
-use gjallarhorn_zfs::parse::{config, properties, redundancy};
+use gjallarhorn_zfs::parse::{config, properties, redundancy, repair};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let packed = Reply::from_recording(bytes).map_or_else(|_| bytes.to_vec(), |reply| reply.packed);
@@ -13,6 +14,8 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(pool) = config::reply(&packed) else { return };
     let _ = evaluate(&pool, Surroundings::default());
     let _ = properties::writable(&pool, &packed);
+    let _ = repair::order(&pool);
+    pool.vdevs().for_each(|vdev| drop(Identity::of_vdev(vdev)));
     if let Some(found) = redundancy::of_pool(&pool) {
         assert!(found.remaining <= found.designed, "the remaining redundancy is at most the designed one");
     }

@@ -2,6 +2,7 @@
 //! cannot be opened at boot.
 
 mod coverage;
+mod disks;
 mod documents;
 mod install;
 mod record;
