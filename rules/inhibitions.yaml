@@ -65,6 +65,9 @@ inhibit_rules:
     target_matchers:
       - alertname=~"QuorumNoTolerance|Ha.*|Voter.*|StoreFrozen|LeaderFlapping|SplitView|RoleTableDiffers|RemovedNodeRunning|GhostMember|DomainNotTolerated"
     equal: [cluster]
+  - source_matchers: [alertname="EtcdAlarm"]
+    target_matchers: [alertname=~"QuorumNoTolerance|StoreFrozen"]
+    equal: [cluster]
   - source_matchers: [alertname="StoreFrozen"]
     target_matchers: [alertname=~"QuorumNoTolerance|HaStatusLies|Voter.*|StoreDiskLow"]
     equal: [cluster]

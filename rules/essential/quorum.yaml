@@ -128,6 +128,35 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
+        max by (cluster, alarm) (quorum_alarm) == 1,
+        "alert_id", "/", "cluster", "alarm"
+      ), "alert_state", "fault", "", "")
+      # Without the fault, an alert ends only if data shows health.
+      or on (alert_id) label_replace(
+        time() - gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical"} < 30
+        and (
+          gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical"}
+          and last_over_time(gjallarhorn:alert:lasted{alertname="EtcdAlarm",severity="critical"}[1d]) >= 60
+        )
+        and on (cluster, alarm) (
+          quorum_alarm
+        ),
+        "alert_state", "clearing", "", ""
+      )
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical"}
+        and on (cluster, alarm) (
+          quorum_alarm
+        ),
+        "alert_state", "healthy", "", ""
+      )
+    labels:
+      alert_group: gjallarhorn-quorum
+      alertname: EtcdAlarm
+      severity: critical
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_join(
         max by (cluster) (quorum_failures_tolerable) == 0
         and on (cluster)
         max by (cluster) (quorum_voters) >= 3,
@@ -341,8 +370,8 @@ groups:
           unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""},
           "node", "$1", "instance", "([^:]+).*"
         )
-        unless on (job, instance) quorum_own_member_info{role="spare"} == 1
-        unless on (cluster, node) quorum_member_info{role="spare"} == 1,
+        unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
+        unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1,
         "alert_id", "/", "job", "instance", "cluster"
       ), "alert_state", "fault", "", "")
       # Without the fault, an alert ends only if data shows health.
@@ -353,7 +382,7 @@ groups:
           and last_over_time(gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"}[1d]) >= 300
         )
         and on (job, instance, cluster) (
-          quorum_store_writable and on (job, instance) quorum_raft_last_index
+          (quorum_store_writable and on (job, instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
           # A log is not in step only because the others are missing.
           unless on (cluster) (
             count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
@@ -365,7 +394,7 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
         and on (job, instance, cluster) (
-          quorum_store_writable and on (job, instance) quorum_raft_last_index
+          (quorum_store_writable and on (job, instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
           # A log is not in step only because the others are missing.
           unless on (cluster) (
             count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
@@ -388,8 +417,8 @@ groups:
             idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
             "node", "$1", "instance", "([^:]+).*"
           )
-          unless on (job, instance) quorum_own_member_info{role="spare"} == 1
-          unless on (cluster, node) quorum_member_info{role="spare"} == 1
+          unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
+          unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
           unless on (job, instance) (
             gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
             and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
@@ -406,8 +435,8 @@ groups:
               idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
               "node", "$1", "instance", "([^:]+).*"
             )
-            unless on (job, instance) quorum_own_member_info{role="spare"} == 1
-            unless on (cluster, node) quorum_member_info{role="spare"} == 1
+            unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
+            unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
             unless on (job, instance) (
               gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
               and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
@@ -435,8 +464,8 @@ groups:
               idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
               "node", "$1", "instance", "([^:]+).*"
             )
-            unless on (job, instance) quorum_own_member_info{role="spare"} == 1
-            unless on (cluster, node) quorum_member_info{role="spare"} == 1
+            unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
+            unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
             unless on (job, instance) (
               gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
               and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
@@ -455,8 +484,8 @@ groups:
               idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
               "node", "$1", "instance", "([^:]+).*"
             )
-            unless on (job, instance) quorum_own_member_info{role="spare"} == 1
-            unless on (cluster, node) quorum_member_info{role="spare"} == 1
+            unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
+            unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
             unless on (job, instance) (
               gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
               and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
@@ -549,7 +578,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter''s configuration on its nodes.'
+      action: '{{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}Let the node join, if it should be a member.{{ else -}} To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{ end }} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter''s configuration on its nodes.'
       description: Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="SeparateCluster",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="SeparateCluster",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} SeparateCluster/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -567,7 +596,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else }}Start the nodes that are down, one by one.{{ end }} Do not run `microk8s leave`, `remove-node` or `reset`.'
+      action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else }}Start the nodes that are down, one by one.{{ end }} Do not {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}remove members, reset the cluster or delete etcd''s data.{{ else }}run `microk8s leave`, `remove-node` or `reset`.{{ end }}'
       description: Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="QuorumLost",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="QuorumLost",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="QuorumLost",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} QuorumLost/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -576,6 +605,24 @@ groups:
       over: '{{ $labels.cluster }}: lost quorum alert cleared'
       runbook_url: /runbooks/QuorumLost
       summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} {{ $causes := query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if lt $value 0.0 }} no quorum{{ else }} no leader{{ end -}} , nothing can be changed {{- range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} ({{ .Value }} of {{- range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }} {{- with $behind }}. Restart MicroK8s on {{ (first .).Labels.node }} {{- else }}{{ with $causes }}{{ with first . }}. {{ .Labels.node }} {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}'
+  - alert: EtcdAlarm
+    expr: |-
+      gjallarhorn:alert:value{alertname="EtcdAlarm",severity="critical"}
+      and gjallarhorn:alert:lasted{alertname="EtcdAlarm",severity="critical"} >= 60
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: critical
+    annotations:
+      action: '{{ if eq $labels.alarm "NOSPACE" }}Run `etcdctl compact` and `etcdctl defrag` as the runbook says {{- else }}Stop and replace the member as the runbook says{{ end }}, then `etcdctl alarm disarm`.'
+      description: etcd has raised the alarm {{ $labels.alarm }}. Running pods keep running, but nothing can be started, moved or changed.
+      evidence: |-
+        {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="EtcdAlarm",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="EtcdAlarm",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} EtcdAlarm/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+        {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
+        interval {{ printf "%.0f" .Value }}{{ end }}
+      over: '{{ $labels.cluster }}: etcd {{ $labels.alarm }} alert cleared'
+      runbook_url: /runbooks/EtcdAlarm
+      summary: '{{ $nodes := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: etcd accepts no writes, {{ if eq $labels.alarm "NOSPACE" }}its database is full. Compact and defragment it {{- else }}the data of {{ with $nodes }}{{ (first .).Labels.node }}{{ else }}a member{{ end }} is corrupt. Replace that member{{ end }}'
   - alert: QuorumNoTolerance
     expr: |-
       gjallarhorn:alert:value{alertname="QuorumNoTolerance",severity="critical"}
@@ -585,8 +632,8 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else }}Bring back the node that is named: `microk8s start` there.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.'
-      description: 'Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".'
+      action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else }}Bring back the node that is named: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.'
+      description: 'Just enough voters are left for a quorum.{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} `microk8s status` still says "high-availability: yes".{{ end }}'
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="QuorumNoTolerance",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="QuorumNoTolerance",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} QuorumNoTolerance/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
         {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
@@ -604,7 +651,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Find the reason: `gjallarhorn-exporter explain quorum`. With three nodes and the `ha-cluster` addon, HA turns on by itself.'
+      action: 'Find the reason: `gjallarhorn-exporter explain quorum`. {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}etcd needs three voters.{{ else }}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{ end }}'
       description: The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="HaNotEnabled",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="HaNotEnabled",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="HaNotEnabled",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} HaNotEnabled/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -612,7 +659,7 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ $labels.cluster }}: HA off alert cleared'
       runbook_url: /runbooks/HaNotEnabled
-      summary: '{{ $why := query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster) | sortByLabel "reason" -}} {{ $members := query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster) -}} {{ $nodes := query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster) -}} {{ $labels.cluster }}: HA is off {{- if $nodes }}: {{ query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster) | first | value }} of {{ $nodes | first | value }} nodes joined as workers. It needs 3 that join without --worker {{- else }}, one failure stops the cluster. {{- with $why }}{{ with (first .).Labels.reason }} {{- if eq . "too_few_members" }}{{ with $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third {{- else if eq . "voters_not_promoted" }}{{ with $members }} {{ (first .).Value }} nodes{{ end }}, fewer than 3 voters. See the runbook {{- else if eq . "addon_disabled" }} Enable the ha-cluster addon {{- else if eq . "low_memory_guard" }} A node has too little memory for dqlite {{- else }} Reason: {{ reReplaceAll "_" " " . }}{{ end }}{{ end }}{{ else }} Run gjallarhorn-exporter explain quorum{{ end }}{{ end }}'
+      summary: '{{ $why := query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster) | sortByLabel "reason" -}} {{ $members := query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster) -}} {{ $nodes := query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster) -}} {{ $labels.cluster }}: HA is off {{- if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))) }}: {{ query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster) | first | value }} of {{ $nodes | first | value }} nodes joined as workers. It needs 3 that join without --worker {{- else }}, one failure stops the cluster. {{- with $why }}{{ with (first .).Labels.reason }} {{- if eq . "too_few_members" }}{{ with $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third {{- else if eq . "voters_not_promoted" }}{{ with $members }} {{ (first .).Value }} nodes{{ end }}, fewer than 3 voters. See the runbook {{- else if eq . "addon_disabled" }} Enable the ha-cluster addon {{- else if eq . "low_memory_guard" }} A node has too little memory for dqlite {{- else }} Reason: {{ reReplaceAll "_" " " . }}{{ end }}{{ end }}{{ else }} Run gjallarhorn-exporter explain quorum{{ end }}{{ end }}'
   - alert: HaStatusLies
     expr: |-
       gjallarhorn:alert:value{alertname="HaStatusLies",severity="warning"}
@@ -641,8 +688,8 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On that node: `microk8s start`, or switch it on. Do not restart any other node until it is back.'
-      description: A voter of the cluster's datastore is not responding. If there is a standby, it takes over within half a minute.
+      action: 'On that node: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start etcd{{ else }}`microk8s start`{{ end }}, or switch it on. Do not restart any other node until it is back.'
+      description: A voter of the cluster's datastore is not responding. {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} If there is a standby, it takes over within half a minute.{{ end }}
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="VoterDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="VoterDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="VoterDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} VoterDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
         {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
@@ -660,7 +707,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `microk8s remove-node {{ $labels.node }} --force`.'
+      action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ $labels.node }} --force`{{ end }}.'
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="GhostMember",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="GhostMember",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="GhostMember",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} GhostMember/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -678,7 +725,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: '{{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}} On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time. {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}'
+      action: '{{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}} On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time. {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says. {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}'
       description: '{{ if eq $labels.file "cluster.crt" }}All members have this certificate, so they all reject each other from the same minute on. {{- else if eq $labels.file "front-proxy-client.crt" }}Without it, `kubectl top` and other extensions of the API fail. {{- else }}Without it, parts of Kubernetes reject each other.{{ end }}'
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="CertExpiring",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="CertExpiring",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="CertExpiring",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} CertExpiring/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -696,7 +743,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ stripPort $labels.instance }}: `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`. Do not stop any other node.'
+      action: 'On {{ stripPort $labels.instance }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log, and check its disk and port 2380.{{ else -}} `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{ end }} Do not stop any other node.'
       description: This voter answers on the network but does not store anything. It is no help when another voter fails.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="VoterLagging",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="VoterLagging",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="VoterLagging",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} VoterLagging/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -714,12 +761,12 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: '{{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment. {{- else }}{{ if query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) -}} On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. {{- else -}} Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything. {{- end }}{{ end }}'
-      description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) }}, or Kubernetes does not run{{ end }}.'
+      action: '{{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment. {{- else }}{{ if query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster) -}} On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. {{- else -}} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}On each member: `dmesg -T | tail -50`, and read etcd''s log. Then check the API server.{{ else -}} Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{ end }} {{- end }}{{ end }}'
+      description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)) }}, or Kubernetes does not run{{ end }}.'
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="StoreFrozen",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="StoreFrozen",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} StoreFrozen/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
         {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))` }}
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ $labels.cluster }}: frozen datastore alert cleared'
       runbook_url: /runbooks/StoreFrozen
-      summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)) }} nothing is stored, although all voters have space. Check that Kubernetes runs {{- else }} datastore accepts no writes, the Kubernetes API hangs. {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}{{ end }}'
+      summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs {{- else if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)) }} nothing is stored, although all voters have space. Check that Kubernetes runs {{- else }} datastore accepts no writes, the Kubernetes API hangs. {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}{{ end }}'

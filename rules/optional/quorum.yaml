@@ -454,7 +454,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} 19001` and `ip route get {{ $labels.node }}`.'
+      action: 'On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}2379{{ else }}19001{{ end }}` and `ip route get {{ $labels.node }}`.'
       description: The connection between two members is blocked. The cluster may stop when the leader changes.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="PartialPartition",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="PartialPartition",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="PartialPartition",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} PartialPartition/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -472,7 +472,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}read etcd''s log{{ else }}`journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.'
       description: A voter or standby should have the leader's member list within seconds.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RoleTableDiffers",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RoleTableDiffers",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RoleTableDiffers",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RoleTableDiffers/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -490,7 +490,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: `microk8s leave`.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}stop etcd{{ else }}`microk8s leave`{{ end }}.'
       description: The node is running, but the leader does not list it as a member.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="RemovedNodeRunning",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="RemovedNodeRunning",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="RemovedNodeRunning",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} RemovedNodeRunning/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -526,8 +526,8 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Compare them: `sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt` on each node.'
-      description: All nodes of a cluster need the same certificate and key.
+      action: 'Compare them: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`sha256sum` of etcd''s authority{{ else }}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{ end }} on each node.'
+      description: All nodes of a cluster need the same {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}authority{{ else }}certificate and key{{ end }}.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="CertMismatch",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="CertMismatch",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="CertMismatch",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} CertMismatch/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
         {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]))` }}

@@ -30,6 +30,7 @@ exporter:
     limits: {memory: 64Mi}
 
 # Metrics about the datastore of MicroK8s (dqlite), from each control plane node.
+# Only for MicroK8s, with dqlite or etcd. On k3s and kubeadm, use the package: docs/etcd.md in the sources
 quorum:
   enabled: true
   # Name of the cluster in metrics and alerts.

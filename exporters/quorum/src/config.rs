@@ -6,7 +6,10 @@ use std::path::PathBuf;
 
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::secret::SecretFile;
-use serde::Deserialize;
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer};
+
+use crate::parse::etcd::Endpoint;
 
 /// dqlite's data folder, unless `args/k8s-dqlite` names another.
 pub const BACKEND_FOLDER: &str = "/var/snap/microk8s/current/var/kubernetes/backend";
@@ -18,7 +21,8 @@ const LAG_LIMIT: NonZeroU64 = NonZeroU64::MIN.saturating_add(1023);
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
-    /// The name of the cluster in metrics and alerts. It must be the same on all nodes.
+    /// The name of the cluster in metrics and alerts. It must be the same on all nodes. Without MicroK8s the default is `k3s`,
+    /// `kubeadm` or `etcd`.
     pub cluster: String,
     /// dqlite's data folder; by default the one that MicroK8s uses.
     pub backend_folder: Option<PathBuf>,
@@ -40,6 +44,37 @@ pub struct Config {
     pub nodes: BTreeMap<String, String>,
     /// The other nodes' exporters. By default they are found from the member list.
     pub exporters: Exporters,
+    /// Where etcd is. By default it is found from the files of MicroK8s, k3s or kubeadm.
+    #[serde(deserialize_with = "complete")]
+    pub etcd: Option<Etcd>,
+}
+
+/// Where etcd is, and the certificates for it.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Etcd {
+    /// The client URLs of one member or more. The others are found from the member list.
+    pub endpoints: Vec<Endpoint>,
+    /// The authority that signed the members' certificates.
+    pub ca_file: Option<SecretFile>,
+    /// The client certificate.
+    pub cert_file: Option<SecretFile>,
+    /// Its key.
+    pub key_file: Option<SecretFile>,
+}
+
+fn complete<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Etcd>, D::Error> {
+    let etcd = Etcd::deserialize(from)?;
+    let needs_authority = etcd.cert_file.is_some() || etcd.endpoints.iter().any(|endpoint| endpoint.has_tls);
+    let missing = [
+        (etcd.endpoints.is_empty(), "`etcd` needs at least one URL in `endpoints`"),
+        (
+            etcd.cert_file.is_some() != etcd.key_file.is_some(),
+            "`etcd` needs both `cert-file` and `key-file`, or neither",
+        ),
+        (needs_authority && etcd.ca_file.is_none(), "`etcd` needs `ca-file` for TLS"),
+    ];
+    missing.iter().find(|(is_missing, _)| *is_missing).map_or(Ok(Some(etcd)), |(_, what)| Err(D::Error::custom(what)))
 }
 
 /// Where the other nodes' exporters are.
@@ -92,6 +127,7 @@ impl Default for Config {
             peers: Vec::new(),
             nodes: BTreeMap::new(),
             exporters: Exporters::default(),
+            etcd: None,
         }
     }
 }
@@ -126,6 +162,20 @@ mod tests {
             config.exporters,
             Exporters { port: Some(19137), addresses: vec!["http://pi-3:9".into()], ..Exporters::default() }
         );
+    }
+
+    #[test]
+    fn incomplete_settings_of_etcd_are_refused() {
+        for (etcd, expected) in [
+            ("{endpoints: []}", "at least one URL"),
+            ("{ca-file: a}", "endpoints"),
+            ("{endpoints: ['https://a:2379']}", "needs `ca-file`"),
+            ("{endpoints: ['https://a:2379'], ca-file: a, key-file: b}", "both `cert-file` and `key-file`"),
+            ("{endpoints: ['https://user:secret@a:2379'], ca-file: a}", "such as https://127.0.0.1:2379"),
+        ] {
+            let error = parse::<Config>("quorum", &format!("etcd: {etcd}")).unwrap_err().to_string();
+            assert!(error.contains(expected) && !error.contains("secret"), "{error}");
+        }
     }
 
     #[test]

@@ -1,6 +1,8 @@
 //! The text of `gjallarhorn-exporter explain quorum`: whether the cluster survives one more failure, why not, and which node
 //! may be stopped; then its members, and the sources with their state.
 
+mod etcd;
+
 use std::fmt::Write as _;
 use std::time::Duration;
 
@@ -12,13 +14,13 @@ use crate::model::cluster_view::Comparison;
 use crate::model::{ClusterStatus, NodeKind, Peer};
 use crate::parse::wire::Role;
 use crate::role::readings::Assessment;
-use crate::role::{DQLITE_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
+use crate::role::{DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
 
 pub(crate) fn text(shared: &Shared, now: Timestamp) -> String {
     let mut out = String::new();
     match shared.assessment() {
-        Some(assessment) if assessment.input.local.kind() != NodeKind::Dqlite => {
-            without_dqlite(&assessment, &shared.config.cluster, &mut out);
+        Some(assessment) if assessment.input.local.kind() == NodeKind::Worker => {
+            worker(&assessment, &shared.config.cluster, &mut out);
         }
         Some(assessment) => {
             summary(&assessment, &shared.config.cluster, now, &mut out);
@@ -31,15 +33,10 @@ pub(crate) fn text(shared: &Shared, now: Timestamp) -> String {
     out
 }
 
-/// A node that does not use dqlite says nothing about it, whatever is left in its data folder.
-fn without_dqlite(assessment: &Assessment, cluster: &str, out: &mut String) {
+/// A worker says nothing about dqlite, whatever is left in its data folder.
+fn worker(assessment: &Assessment, cluster: &str, out: &mut String) {
     let _ = writeln!(out, "Cluster {cluster}.");
-    out.push_str(match assessment.input.local.kind() {
-        NodeKind::Worker => {
-            "This node is a worker and has no datastore. For that, run this on a node of the control plane.\n"
-        }
-        _ => "This node uses etcd, not dqlite: the addon ha-cluster is off, or the datastore is on other machines.\n",
-    });
+    out.push_str("This node is a worker and has no datastore. For that, run this on a node of the control plane.\n");
     for advice in &assessment.status.advice {
         let _ = writeln!(out, "{}", advice.sentence);
     }
@@ -50,7 +47,8 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
     let own = assessment.input.local.address.as_deref();
     let own =
         own.map_or_else(String::new, |address| format!(", seen from {}", assessment.input.names.name_of(address)));
-    let _ = writeln!(out, "Cluster {cluster}{own}.");
+    let is_etcd = assessment.input.is_etcd();
+    let _ = writeln!(out, "Cluster {cluster}{}{own}.", if is_etcd { " with etcd" } else { "" });
     let why = match status.ha_reason {
         HaReason::NoQuorum if !assessment.input.down_causes.is_empty() => {
             "Not enough voters for a quorum, nothing can be written"
@@ -63,6 +61,7 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
         }
         reason => ha_reason(reason),
     };
+    let why = etcd::ha_reason(assessment).filter(|_| is_etcd).unwrap_or_else(|| why.to_owned());
     let _ = writeln!(out, "Survives one more failure: {}. {}.", yes_no(status.ha()), why);
     for (address, cause) in &assessment.input.down_causes {
         let _ = writeln!(out, "Not responding: {}.", cause.describe(assessment.input.names.name_of(address)));
@@ -71,7 +70,9 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
         let _ = writeln!(out, "Joined as workers, without a datastore: {}.", status.workers.join(", "));
     }
     let reported = (status.view.authority != Authority::None).then_some(status.ha_reported());
-    let _ = writeln!(out, "`microk8s status` says high-availability: {}.", yes_no(reported));
+    if !is_etcd {
+        let _ = writeln!(out, "`microk8s status` says high-availability: {}.", yes_no(reported));
+    }
     let (needed, all) = (status.quorum_size(), status.voters.len());
     match status.redundancy {
         Some(redundancy) => {
@@ -90,7 +91,7 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
         None => drop(writeln!(out, "Voters: {all} in the member list; how many of them respond is unknown.")),
     }
     leader(assessment, now, out);
-    let _ = writeln!(out, "Member list: {}.", member_list_source(status.view.authority));
+    let _ = writeln!(out, "Member list: {}.", member_list_source(status.view.authority, is_etcd));
 }
 
 fn leader(assessment: &Assessment, now: Timestamp, out: &mut String) {
@@ -100,7 +101,7 @@ fn leader(assessment: &Assessment, now: Timestamp, out: &mut String) {
         Some(leader) => {
             let since = assessment.leader_since.map(|since| format!(", first seen {}", ago(now.since(since))));
             let (node, since) = (names.name_of(&leader.address), since.unwrap_or_default());
-            let _ = writeln!(out, "Leader: {node} ({}), confirmed by itself{since}.", leader.id);
+            let _ = writeln!(out, "Leader: {node} ({}), confirmed by itself{since}.", id(leader.id, assessment));
         }
         None if assessment.input.peers.is_empty() => out.push_str("Leader: unknown, no member could be reached.\n"),
         None => out.push_str("Leader: none. A node counts as leader only if it confirms that itself.\n"),
@@ -118,11 +119,12 @@ fn leader(assessment: &Assessment, now: Timestamp, out: &mut String) {
     );
 }
 
-fn member_list_source(authority: Authority) -> &'static str {
+fn member_list_source(authority: Authority, is_etcd: bool) -> &'static str {
     match authority {
         Authority::Leader => "from the leader",
         Authority::Voter => "from a voter, since no leader is confirmed",
         Authority::Standby => "from a standby, since no voter responds",
+        Authority::File if is_etcd => "the last one that was seen, since no voter responds",
         Authority::File => "from cluster.yaml, which may be out of date: no voter or standby responds",
         Authority::None => "unknown",
     }
@@ -143,6 +145,7 @@ fn ha_reason(reason: HaReason) -> &'static str {
         HaReason::VotersNotPromoted => "Three or more members but fewer than three voters: a promotion fails",
         HaReason::VoterOffline => "A voter is not responding. Start it, and do not restart any other node",
         HaReason::VoterLagging => "A voter responds but does not store everything. See the note on it below",
+        HaReason::Alarm => "etcd has raised an alarm and accepts no writes",
     }
 }
 
@@ -167,9 +170,13 @@ fn members(shared: &Shared, assessment: &Assessment, now: Timestamp, out: &mut S
     out.push_str("\nMembers\n");
     for member in &view.members {
         let node = names.name_of(&member.address);
-        let _ = writeln!(out, "  {node}  {}  {}, id {}", member.address, member.role.word(), member.id);
+        let role = assessment.input.local.kind().role_word(member.role);
+        let _ = writeln!(out, "  {node}  {}  {role}, id {}", member.address, id(member.id, assessment));
         probe(shared, assessment, &member.address, now, out);
-        disk(assessment, &member.address, out);
+        match assessment.input.is_etcd() {
+            true => etcd::status(shared, assessment, &member.address, out),
+            false => disk(assessment, &member.address, out),
+        }
         silent_spare(member.role, assessment, &member.address, out);
     }
     let is_not_member = |peer: &&Peer| view.compare_members(peer) == Some(Comparison::NotMember);
@@ -253,11 +260,13 @@ fn sources(shared: &Shared, now: Timestamp, out: &mut String) {
     out.push_str("\nSources\n");
     let backend = shared.microk8s.backend();
     let backend = backend.display();
-    let uses_dqlite = lock(&shared.readings).kind() == NodeKind::Dqlite;
+    let kind = lock(&shared.readings).kind();
     for row in shared.results.health(now) {
         let about = match row.source {
-            DQLITE_POLL | RAFT_POLL | EXPORTERS_POLL if !uses_dqlite => continue,
-            DQLITE_POLL => "the members, one open connection each".to_owned(),
+            DQLITE_POLL | RAFT_POLL if kind != NodeKind::Dqlite => continue,
+            ETCD_POLL if kind != NodeKind::Etcd => continue,
+            EXPORTERS_POLL if kind == NodeKind::Worker => continue,
+            DQLITE_POLL | ETCD_POLL => "the members, one open connection each".to_owned(),
             RAFT_POLL => format!("this node's datastore, {backend}"),
             MICROK8S_POLL => "MicroK8s' files".to_owned(),
             SNAPD_POLL => "snapd, for the channel of MicroK8s".to_owned(),
@@ -295,6 +304,11 @@ fn failed_exporters(shared: &Shared, out: &mut String) {
             Ok(_) => {}
         }
     }
+}
+
+/// A member id as the tools of its datastore write it.
+fn id(id: u64, assessment: &Assessment) -> String {
+    if assessment.input.is_etcd() { format!("{id:x}") } else { id.to_string() }
 }
 
 /// `0.3 ms`.

@@ -5,17 +5,21 @@ use std::path::Path;
 use std::sync::Arc;
 
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::http::{Head, Reply};
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
-use gjallarhorn_service::{Failure, Timestamp};
+use gjallarhorn_service::secret::environment;
+use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 pub use crate::config::Config;
 use crate::explain;
 pub use crate::families::TABLE;
 use crate::model::NodeKind;
 use crate::role::{Quorum, polls};
+use crate::source::etcd::access::Settings;
+pub use crate::source::etcd::access::{Distribution, NO_CREDENTIAL};
 use crate::source::identity::IdentityFiles;
 use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::Discovery;
@@ -34,13 +38,15 @@ pub const IS_CONFIGURED: bool = false;
 /// Where the role listens when it is served alone.
 pub const PORT: u16 = 19137;
 
-/// Describes the MicroK8s on the machine below `root`.
+/// Describes the MicroK8s or etcd on the machine below `root`.
 ///
 /// # Errors
 /// `absent` if there is none; `denied` with the command that grants it.
-pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
+pub fn look(config: &Config, root: &Path) -> Result<String, Failure> {
     let microk8s = Microk8s::new(root);
-    microk8s.check_installed()?;
+    if let Err(failure) = microk8s.check_installed() {
+        return if failure.kind == FailureKind::Absent { look_for_etcd(config, root) } else { Err(failure) };
+    }
     let version = microk8s.snap().map_or_else(|_| "of unknown version".to_owned(), |snap| snap.version);
     match NodeKind::of(microk8s.locks().ok().as_ref()) {
         NodeKind::Dqlite => {}
@@ -52,6 +58,25 @@ pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
         Ok(count) => format!("MicroK8s {version}, member {} of a cluster of {count}", info.address),
         Err(_) => format!("MicroK8s {version}, member {}", info.address),
     })
+}
+
+/// The files of k3s and kubeadm are closed to this user until `setup` has run, and may be those of a k3s without etcd. That is
+/// no reason to run the role and raise an alarm.
+fn look_for_etcd(config: &Config, root: &Path) -> Result<String, Failure> {
+    match Settings::find(config.etcd.as_ref(), root, &environment) {
+        Ok(_) if config.etcd.is_some() => Ok("etcd, as configured".to_owned()),
+        Ok(settings) => Ok(format!("{} with etcd", settings.name)),
+        Err(failure) if config.etcd.is_some() => {
+            Err(Failure::new(FailureKind::Refused, "read", "the files of `etcd`").because(chain(&failure)))
+        }
+        Err(failure) if failure.kind == FailureKind::Denied => {
+            Err(Failure::new(FailureKind::Absent, "find", "MicroK8s or etcd").because(chain(&failure)))
+        }
+        Err(failure) if failure.kind == FailureKind::Absent => {
+            Err(Failure::new(failure.kind, "find", "MicroK8s or etcd"))
+        }
+        Err(failure) => Err(failure),
+    }
 }
 
 /// The JSON response of the exporter at `address` to the query of `safe-to-stop`, which is signed with the cluster's key below

@@ -4,17 +4,18 @@
 //! sample" means that the value is unknown; it is never written as 0. If no member can be reached,
 //! `quorum_view_authority` and `quorum_peer_up` say so.
 //!
-//! - `member`: a dqlite id as decimal text, because 64 bits do not fit into a float. `peer`: the `address:port` that is
+//! - `member`: a member id as decimal text, because 64 bits do not fit into a float. `peer`: the `address:port` that is
 //!   probed. `node`: the host name if it is known (own host, `nodes:` in the configuration, other exporters), else the
 //!   host part of the address.
 
 use gjallarhorn_metrics::families;
 
 use crate::labels::{
-    Authority, BACKENDS, CERTIFICATES, DownCause, HaReason, IDENTITY_CHECKS, PHASES, RESOURCES, SERVICES, SegmentState,
+    Authority, BACKENDS, CERTIFICATES, DownCause, HaReason, IDENTITY_CHECKS, PHASES, RESOURCES, ROLES, SERVICES,
+    SegmentState,
 };
+use crate::parse::etcd::Alarm;
 use crate::parse::files::Lock;
-use crate::parse::wire::Role;
 use crate::source::dqlite::PeerFailure;
 
 families! {
@@ -24,6 +25,11 @@ families! {
     pub HA_REPORTED = gauge "quorum_ha_reported" None [cluster, backend: BACKENDS];
     /// Why one more failure is not survived. Exactly one reason is 1: the first that applies.
     pub HA_REASON = gauge "quorum_ha_reason" None [cluster, backend: BACKENDS, reason: HaReason::WORDS];
+
+    /// 1 while etcd has raised this alarm. Then the whole cluster accepts no writes.
+    pub ALARM = gauge "quorum_alarm" None [cluster, backend: BACKENDS, alarm: Alarm::WORDS];
+    /// The members for which etcd has raised an alarm.
+    pub MEMBER_ALARM = gauge "quorum_member_alarm" None [cluster, backend: BACKENDS, peer, node, alarm: Alarm::WORDS];
 
     /// Members with the role voter.
     pub VOTERS = gauge "quorum_voters" None [cluster, backend: BACKENDS];
@@ -41,16 +47,16 @@ families! {
     pub FAILURES_TOLERABLE_SEQUENTIAL = gauge "quorum_failures_tolerable_sequential" None [cluster, backend: BACKENDS];
 
     /// Members by role.
-    pub MEMBERS = gauge "quorum_members" None [cluster, backend: BACKENDS, role: Role::WORDS];
+    pub MEMBERS = gauge "quorum_members" None [cluster, backend: BACKENDS, role: ROLES];
     /// Members that answer this node, by role.
-    pub MEMBERS_ONLINE = gauge "quorum_members_online" None [cluster, backend: BACKENDS, role: Role::WORDS];
+    pub MEMBERS_ONLINE = gauge "quorum_members_online" None [cluster, backend: BACKENDS, role: ROLES];
     /// Standbys that should be ready to replace a failed voter and are not.
     pub STANDBY_SHORTAGE = gauge "quorum_standby_shortage" None [cluster, backend: BACKENDS];
     /// The members, with their address and role.
     pub MEMBER_INFO = gauge "quorum_member_info" None
-        [cluster, backend: BACKENDS, member, address, node, role: Role::WORDS];
+        [cluster, backend: BACKENDS, member, address, node, role: ROLES];
     /// The member that this exporter runs on. No sample if the node is not in the member list.
-    pub OWN_MEMBER_INFO = gauge "quorum_own_member_info" None [cluster, backend: BACKENDS, node, role: Role::WORDS];
+    pub OWN_MEMBER_INFO = gauge "quorum_own_member_info" None [cluster, backend: BACKENDS, node, role: ROLES];
     /// Why a member does not answer, if the exporter on its host finds a cause.
     pub MEMBER_DOWN_CAUSE = gauge "quorum_member_down_cause" None [cluster, backend: BACKENDS, node, cause: DownCause::WORDS];
     /// The nodes that joined as workers, as far as this exporter knows them. They have no datastore.
@@ -108,7 +114,7 @@ families! {
 
     /// Raft term on this node's disk. It grows with every election.
     pub RAFT_TERM = gauge "quorum_raft_term" None [cluster, backend: BACKENDS];
-    /// Index of the last log entry on this node's disk. The entry is written, but not necessarily committed.
+    /// Index of the last log entry on this node's disk. With dqlite the entry is written, but not necessarily committed.
     pub RAFT_LAST_INDEX = gauge "quorum_raft_last_index" None [cluster, backend: BACKENDS];
     /// Raft term of the last log entry on this node's disk.
     pub RAFT_LOG_TERM = gauge "quorum_raft_log_term" None [cluster, backend: BACKENDS];
@@ -131,7 +137,8 @@ families! {
     pub STORE_CORRUPT_FILES = gauge "quorum_store_corrupt_files" None [cluster, backend: BACKENDS];
     /// Size of all files of the datastore.
     pub STORE_BYTES = gauge "quorum_store_bytes" Bytes [cluster, backend: BACKENDS];
-    /// Uncompressed size of the database in the newest snapshot. Before dqlite 1.17 this includes its write-ahead log.
+    /// Uncompressed size of the database in the newest snapshot. Before dqlite 1.17 this includes its write-ahead log. With
+    /// etcd, the size of this member's database file.
     pub STORE_DB_BYTES = gauge "quorum_store_db_bytes" Bytes [cluster, backend: BACKENDS];
     /// Free space on the datastore's file system, without the blocks that are reserved for root.
     pub STORE_FREE_BYTES = gauge "quorum_store_free_bytes" Bytes [cluster, backend: BACKENDS];
@@ -145,7 +152,7 @@ families! {
     /// When the certificate expires. Only those that this node uses are reported.
     pub CERTIFICATE_NOT_AFTER = gauge "quorum_certificate_not_after_timestamp_seconds" Seconds
         [cluster, backend: BACKENDS, file: CERTIFICATES];
-    /// SHA-256 fingerprint of the certificate that all nodes of the cluster share.
+    /// SHA-256 fingerprint of the certificate that all nodes of the cluster share: dqlite's, or etcd's authority.
     pub CERTIFICATE_INFO = gauge "quorum_certificate_info" None [cluster, backend: BACKENDS, fingerprint];
 
     /// 1 if this lock file of MicroK8s exists.

@@ -3,7 +3,15 @@
 use gjallarhorn_metrics::label_values;
 
 /// The datastores that are supported.
-pub const BACKENDS: &[&str] = &["dqlite"];
+pub const BACKENDS: &[&str] = &[DQLITE, ETCD];
+/// The datastore of MicroK8s with the addon ha-cluster.
+pub const DQLITE: &str = "dqlite";
+/// That of MicroK8s without it, of k3s and of kubeadm.
+pub const ETCD: &str = "etcd";
+/// The roles of members. Only dqlite has standbys and spares, and only etcd has learners.
+pub const ROLES: &[&str] = &["voter", "standby", "spare", LEARNER];
+/// A member of etcd that stores the log and does not vote.
+pub const LEARNER: &str = "learner";
 /// Phases of a connection.
 pub const PHASES: &[&str] = &["resolve", "connect", "tls"];
 /// Certificates whose expiry is reported.
@@ -23,6 +31,8 @@ pub const CERTIFICATES: &[&str] = &[
     "remote-etcd-ca.crt",
     "ca.remote.crt",
     "server.remote.crt",
+    "etcd-ca.crt",
+    "etcd-client.crt",
 ];
 /// Those of a worker. The last exists only in a cluster with etcd.
 pub const WORKER_CERTIFICATES: &[&str] = &["kubelet.crt", "proxy.crt", "ca.remote.crt", "server.remote.crt"];
@@ -53,7 +63,7 @@ label_values! {
         Voter = "voter",
         /// That of a standby.
         Standby = "standby",
-        /// The file `cluster.yaml`, which was written from the leader's list some time ago.
+        /// The file `cluster.yaml`, which was written from the leader's list some time ago. With etcd, the last list that was seen.
         File = "file",
         /// None: the members are unknown.
         None = "none",
@@ -87,6 +97,8 @@ label_values! {
         VoterOffline = "voter_offline",
         /// A voter answers but cannot write: its disk is full, or its log is behind.
         VoterLagging = "voter_lagging",
+        /// etcd has raised an alarm, and accepts no writes.
+        Alarm = "alarm",
     }
 }
 

@@ -1,11 +1,13 @@
 //! From what is known to samples, through the family table. Pure; an unknown value is no sample.
 
+mod etcd;
+
 use std::time::Duration;
 
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 
 use crate::families as f;
-use crate::labels::{Authority, SegmentState};
+use crate::labels::{Authority, DQLITE, SegmentState};
 use crate::model::cluster_view::Comparison;
 use crate::model::input::has_space_for_segment;
 use crate::model::{ClusterStatus, NodeKind, Peer, PeerAnswer};
@@ -15,65 +17,71 @@ use crate::role::readings::{Assessment, Readings};
 use crate::source::dqlite::{PeerFailure, ProbeResult};
 use crate::source::node_files::{NodeFiles, ServiceUsage};
 use crate::source::raft::Store;
+pub(crate) use etcd::etcd;
 
 /// The most series that one group of samples may have: enough for a hundred peers.
 const SERIES_LIMIT: usize = 20_000;
 
-/// The label `backend`: the only datastore that is supported today.
-const DQLITE: &str = "dqlite";
-
 /// The samples of the whole cluster: voters, quorum, members, leader, and which node may be stopped.
 pub(crate) fn cluster(assessment: &Assessment, cluster: &str) -> Snapshot {
+    let backend = assessment.input.local.kind().backend();
     let mut out = Snapshot::builder(SERIES_LIMIT);
     let status = &assessment.status;
-    out.push_states(&f::HA_REASON, [cluster, DQLITE, ""], status.ha_reason.word());
-    out.push_states(&f::VIEW_AUTHORITY, [cluster, DQLITE, ""], status.view.authority.word());
-    status.workers.iter().for_each(|node| out.push(&f::WORKER_INFO, [cluster, DQLITE, node], 1_u64));
-    if assessment.input.local.kind() != NodeKind::Dqlite {
-        safe_to_stop(status, cluster, &mut out);
+    out.push_states(&f::HA_REASON, [cluster, backend, ""], status.ha_reason.word());
+    out.push_states(&f::VIEW_AUTHORITY, [cluster, backend, ""], status.view.authority.word());
+    status.workers.iter().for_each(|node| out.push(&f::WORKER_INFO, [cluster, backend, node], 1_u64));
+    let kind = assessment.input.local.kind();
+    if kind == NodeKind::Worker {
+        safe_to_stop(status, [cluster, backend], &mut out);
         return out.finish();
     }
     if status.view.authority != Authority::None {
-        member_counts(status, cluster, &mut out);
-        members(assessment, cluster, &mut out);
+        member_counts(status, kind, [cluster, backend], &mut out);
+        members(assessment, [cluster, backend], &mut out);
     }
-    redundancy(status, cluster, &mut out);
-    failure_domains(status, cluster, &mut out);
-    leader(assessment, cluster, &mut out);
-    safe_to_stop(status, cluster, &mut out);
+    redundancy(status, [cluster, backend], &mut out);
+    failure_domains(status, [cluster, backend], &mut out);
+    leader(assessment, [cluster, backend], &mut out);
+    safe_to_stop(status, [cluster, backend], &mut out);
     out.finish()
 }
 
 /// What the member list alone says.
-fn member_counts(status: &ClusterStatus, cluster: &str, out: &mut SnapshotBuilder) {
-    let labels = [cluster, DQLITE];
-    out.push(&f::HA_REPORTED, labels, status.ha_reported());
+fn member_counts(status: &ClusterStatus, kind: NodeKind, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
+    let labels = [cluster, backend];
+    let is_dqlite = kind == NodeKind::Dqlite;
+    out.push_some(&f::HA_REPORTED, labels, is_dqlite.then(|| status.ha_reported()));
     out.push(&f::VOTERS, labels, status.voters.len() as u64);
     out.push(&f::SIZE, labels, status.quorum_size() as u64);
-    for role in Role::ALL {
-        out.push(&f::MEMBERS, [cluster, DQLITE, role.word()], status.view.with_role(*role).count() as u64);
+    for role in Role::ALL.iter().filter(|role| is_dqlite || **role != Role::Spare) {
+        out.push(&f::MEMBERS, [cluster, backend, kind.role_word(*role)], status.view.with_role(*role).count() as u64);
         let online = status.members_online.map(|online| online[*role as usize] as u64);
-        out.push_some(&f::MEMBERS_ONLINE, [cluster, DQLITE, role.word()], online);
+        out.push_some(&f::MEMBERS_ONLINE, [cluster, backend, kind.role_word(*role)], online);
     }
-    out.push_some(&f::STANDBY_SHORTAGE, labels, status.standby_shortage().map(|count| count as u64));
+    out.push_some(
+        &f::STANDBY_SHORTAGE,
+        labels,
+        status.standby_shortage().filter(|_| is_dqlite).map(|count| count as u64),
+    );
 }
 
-fn members(assessment: &Assessment, cluster: &str, out: &mut SnapshotBuilder) {
+fn members(assessment: &Assessment, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
     for member in &assessment.status.view.members {
         let node = assessment.input.names.name_of(&member.address);
-        let labels = [cluster, DQLITE, &member.id.to_string(), &member.address, node, member.role.word()];
+        let role = assessment.input.local.kind().role_word(member.role);
+        let labels = [cluster, backend, &member.id.to_string(), &member.address, node, role];
         out.push(&f::MEMBER_INFO, labels, 1_u64);
         if let Some(cause) = assessment.input.down_causes.get(&member.address) {
-            out.push(&f::MEMBER_DOWN_CAUSE, [cluster, DQLITE, node, cause.word()], 1_u64);
+            out.push(&f::MEMBER_DOWN_CAUSE, [cluster, backend, node, cause.word()], 1_u64);
         }
         if assessment.input.local.address.as_ref() == Some(&member.address) {
-            out.push(&f::OWN_MEMBER_INFO, [cluster, DQLITE, node, member.role.word()], 1_u64);
+            out.push(&f::OWN_MEMBER_INFO, [cluster, backend, node, role], 1_u64);
         }
     }
 }
 
-fn redundancy(status: &ClusterStatus, cluster: &str, out: &mut SnapshotBuilder) {
-    let labels = [cluster, DQLITE];
+fn redundancy(status: &ClusterStatus, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
+    let labels = [cluster, backend];
     let Some(redundancy) = status.redundancy else { return };
     out.push_some(&f::HA, labels, status.ha());
     out.push(&f::VOTERS_ONLINE, labels, redundancy.voters_online as u64);
@@ -83,8 +91,8 @@ fn redundancy(status: &ClusterStatus, cluster: &str, out: &mut SnapshotBuilder) 
     out.push(&f::FAILURES_TOLERABLE_SEQUENTIAL, labels, redundancy.failures_tolerable_sequential as u64);
 }
 
-fn failure_domains(status: &ClusterStatus, cluster: &str, out: &mut SnapshotBuilder) {
-    let labels = [cluster, DQLITE];
+fn failure_domains(status: &ClusterStatus, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
+    let labels = [cluster, backend];
     if let Some(domains) = status.failure_domains {
         out.push(&f::FAILURE_DOMAINS, labels, domains.count as u64);
         out.push_some(&f::DOMAIN_LOSS_TOLERABLE, labels, domains.loss_tolerable);
@@ -92,8 +100,8 @@ fn failure_domains(status: &ClusterStatus, cluster: &str, out: &mut SnapshotBuil
 }
 
 /// The leader. If nobody was probed there are no samples: 0 would mean that there is no leader.
-fn leader(assessment: &Assessment, cluster: &str, out: &mut SnapshotBuilder) {
-    let labels = [cluster, DQLITE];
+fn leader(assessment: &Assessment, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
+    let labels = [cluster, backend];
     let view = &assessment.status.view;
     out.push(&f::LEADER_CHANGES, labels, assessment.leader_changes);
     out.push(&f::LEADERLESS_SECONDS, labels, assessment.leaderless.as_secs_f64());
@@ -106,23 +114,24 @@ fn leader(assessment: &Assessment, cluster: &str, out: &mut SnapshotBuilder) {
     out.push(&f::LEADERS_NAMED, labels, view.leaders_named.len() as u64);
     if let Some(leader) = &view.leader {
         let node = assessment.input.names.name_of(&leader.address);
-        out.push(&f::LEADER_INFO, [cluster, DQLITE, &leader.id.to_string(), &leader.address, node], 1_u64);
+        out.push(&f::LEADER_INFO, [cluster, backend, &leader.id.to_string(), &leader.address, node], 1_u64);
     }
 }
 
-fn safe_to_stop(status: &ClusterStatus, cluster: &str, out: &mut SnapshotBuilder) {
+fn safe_to_stop(status: &ClusterStatus, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
     for advice in &status.advice {
         let member = advice.member.id.to_string();
-        out.push_some(&f::SAFE_TO_STOP, [cluster, DQLITE, &advice.node, &member], advice.safe_to_stop.sample());
+        out.push_some(&f::SAFE_TO_STOP, [cluster, backend, &advice.node, &member], advice.safe_to_stop.sample());
     }
-    out.push_some(&f::SAFE_TO_CHANGE, [cluster, DQLITE], status.safe_to_change);
+    out.push_some(&f::SAFE_TO_CHANGE, [cluster, backend], status.safe_to_change);
 }
 
 /// The samples of the last round of probes.
 pub(crate) fn peers(readings: &Readings, assessment: &Assessment, cluster: &str) -> Snapshot {
+    let backend = assessment.input.local.kind().backend();
     let mut out = Snapshot::builder(SERIES_LIMIT);
     for peer in &assessment.input.peers {
-        let labels = [cluster, DQLITE, &peer.address, assessment.input.names.name_of(&peer.address)];
+        let labels = [cluster, backend, &peer.address, assessment.input.names.name_of(&peer.address)];
         out.push(&f::PEER_UP, labels, peer.is_up());
         membership(peer, assessment, labels, &mut out);
         if let Ok(answer) = &peer.answer {
@@ -135,7 +144,7 @@ pub(crate) fn peers(readings: &Readings, assessment: &Assessment, cluster: &str)
     }
     for result in readings.probes.iter().flat_map(|reading| &reading.value) {
         let node = assessment.input.names.name_of(&result.address);
-        times_and_failures(result, readings, [cluster, DQLITE, &result.address, node], &mut out);
+        times_and_failures(result, readings, [cluster, backend, &result.address, node], &mut out);
     }
     out.finish()
 }
@@ -181,56 +190,57 @@ fn times_and_failures(result: &ProbeResult, readings: &Readings, labels: [&str; 
 
 /// The samples of the files. The identity checks compare them with the members' answers.
 pub(crate) fn files(files: &NodeFiles, assessment: &Assessment, cluster: &str) -> Snapshot {
+    let backend = assessment.input.local.kind().backend();
     let mut out = Snapshot::builder(SERIES_LIMIT);
-    let labels = [cluster, DQLITE];
+    let labels = [cluster, backend];
     if let Ok(locks) = &files.locks {
         for lock in Lock::ALL {
-            out.push(&f::LOCK, [cluster, DQLITE, lock.word()], locks.contains(lock));
+            out.push(&f::LOCK, [cluster, backend, lock.word()], locks.contains(lock));
         }
     }
     if let Ok(snap) = &files.snap {
         let revision = snap.revision.as_deref().unwrap_or("");
-        out.push(&f::MICROK8S_INFO, [cluster, DQLITE, revision, &snap.version], 1_u64);
+        out.push(&f::MICROK8S_INFO, [cluster, backend, revision, &snap.version], 1_u64);
     }
-    let aio = files.aio.as_ref().ok();
+    let aio = files.aio.as_ref().ok().filter(|_| files.kind != NodeKind::Etcd);
     out.push_some(&f::AIO_REQUESTS, labels, aio.map(|aio| aio.reserved));
     out.push_some(&f::AIO_REQUESTS_MAX, labels, aio.map(|aio| aio.limit));
-    certificates(files, cluster, &mut out);
+    certificates(files, [cluster, backend], &mut out);
     for usage in files.services.iter().flatten() {
-        service(usage, cluster, &mut out);
+        service(usage, [cluster, backend], &mut out);
     }
     for (check, ok) in identity_checks(files, assessment) {
-        out.push_some(&f::IDENTITY_OK, [cluster, DQLITE, check], ok);
+        out.push_some(&f::IDENTITY_OK, [cluster, backend, check], ok);
     }
     out.finish()
 }
 
 /// The sample of the channel that the snap follows; none if it follows none.
-pub(crate) fn channel(channel: &str, cluster: &str) -> Snapshot {
+pub(crate) fn channel(channel: &str, [cluster, backend]: [&str; 2]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     if !channel.is_empty() {
-        out.push(&f::MICROK8S_CHANNEL, [cluster, DQLITE, channel], 1_u64);
+        out.push(&f::MICROK8S_CHANNEL, [cluster, backend, channel], 1_u64);
     }
     out.finish()
 }
 
-fn certificates(files: &NodeFiles, cluster: &str, out: &mut SnapshotBuilder) {
+fn certificates(files: &NodeFiles, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
     for (file, certificate) in &files.certificates {
         let Ok(certificate) = certificate else { continue };
-        out.push(&f::CERTIFICATE_NOT_AFTER, [cluster, DQLITE, file], certificate.not_after);
+        out.push(&f::CERTIFICATE_NOT_AFTER, [cluster, backend, file], certificate.not_after);
         if *file == "cluster.crt" {
-            out.push(&f::CERTIFICATE_INFO, [cluster, DQLITE, &certificate.fingerprint], 1_u64);
+            out.push(&f::CERTIFICATE_INFO, [cluster, backend, &certificate.fingerprint], 1_u64);
         }
     }
 }
 
-fn service(usage: &ServiceUsage, cluster: &str, out: &mut SnapshotBuilder) {
-    let labels = [cluster, DQLITE, usage.service];
+fn service(usage: &ServiceUsage, [cluster, backend]: [&str; 2], out: &mut SnapshotBuilder) {
+    let labels = [cluster, backend, usage.service];
     out.push_some(&f::SERVICE_CPU, labels, usage.cpu.as_ref().ok().map(Duration::as_secs_f64));
     out.push_some(&f::SERVICE_MEMORY, labels, usage.memory.as_ref().ok().copied());
     for (resource, time) in &usage.pressure {
         let time = time.as_ref().ok().map(Duration::as_secs_f64);
-        out.push_some(&f::SERVICE_PRESSURE, [cluster, DQLITE, usage.service, resource], time);
+        out.push_some(&f::SERVICE_PRESSURE, [cluster, backend, usage.service, resource], time);
     }
 }
 

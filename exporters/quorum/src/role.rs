@@ -21,11 +21,14 @@ use gjallarhorn_service::health::Health;
 use gjallarhorn_service::http::{Answer, Head, Reply};
 pub(crate) use gjallarhorn_service::lock;
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::{Failure, Timestamp};
+use gjallarhorn_service::secret::environment;
+use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use crate::config::Config;
+use crate::labels::ETCD;
 use crate::model::node_names::NodeNames;
 use crate::observe;
+use crate::source::etcd::access;
 use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::{self, ExporterReport, OLDEST_VERSION, VERSION};
 use on_demand::OnDemandPolls;
@@ -36,6 +39,8 @@ use saved_state::{SavedState, StateStore};
 pub const NAME: &str = "quorum";
 /// The poll that probes the dqlite members.
 pub const DQLITE_POLL: &str = "dqlite";
+/// The poll that probes the members of etcd.
+pub const ETCD_POLL: &str = "etcd";
 /// The poll that reads this node's Raft folder.
 pub const RAFT_POLL: &str = "raft";
 /// The poll that reads MicroK8s' files; its items are files.
@@ -88,20 +93,34 @@ impl Quorum {
             approved.map(|(address, at)| (address, Timestamp::at(Duration::ZERO, Duration::from_millis(at))));
         let mut names = NodeNames::default();
         saved.names.iter().for_each(|(address, name)| names.set(address, name));
-        let readings = Readings::restored(saved.was_full, ApprovedStops::restored(approved), names);
-        let with_exporters: &[_] = &[DQLITE_POLL, RAFT_POLL, EXPORTERS_POLL];
-        let polls = if config.exporters.is_on() { with_exporters } else { &[DQLITE_POLL, RAFT_POLL] };
+        let mut readings = Readings::restored(saved.was_full, ApprovedStops::restored(approved), names);
+        let only_etcd = etcd_without_microk8s(config, root);
+        (readings.etcd.members, readings.etcd.is_without_microk8s) = (saved.etcd, only_etcd.is_some());
+        let name = only_etcd.filter(|_| config.cluster == Config::default().cluster);
+        let mut polls = if only_etcd.is_some() { vec![ETCD_POLL] } else { vec![DQLITE_POLL, RAFT_POLL, ETCD_POLL] };
+        polls.extend(config.exporters.is_on().then_some(EXPORTERS_POLL));
         let shared = Shared {
-            config: config.clone(),
+            config: Config { cluster: name.unwrap_or(&config.cluster).to_owned(), ..config.clone() },
             root: root.to_owned(),
             microk8s,
             results: Results::new(NAME, health),
             readings: Mutex::new(readings),
             state,
             assessment: Mutex::default(),
-            on_demand: OnDemandPolls::new(polls),
+            on_demand: OnDemandPolls::new(&polls),
         };
         Ok(Quorum { shared: Arc::new(shared) })
+    }
+}
+
+/// The default name of the cluster, if this machine has no MicroK8s and has etcd, or may have one that cannot be read.
+fn etcd_without_microk8s(config: &Config, root: &Path) -> Option<&'static str> {
+    if Microk8s::new(root).is_installed() {
+        return None;
+    }
+    match access::Settings::find(config.etcd.as_ref(), root, &environment) {
+        Ok(settings) => Some(settings.name),
+        Err(failure) => (config.etcd.is_some() || failure.kind != FailureKind::Absent).then_some(ETCD),
     }
 }
 
@@ -171,11 +190,16 @@ impl Shared {
         let probes = readings.probes.as_ref().filter(|_| !assessment.input.peers.is_empty());
         let files = readings.files.as_ref().filter(|_| probes.is_none());
         let whole_cluster = |taken| (taken, observe::cluster(&assessment, cluster));
-        put(DQLITE_POLL, "cluster", probes.map(|reading| whole_cluster(reading.taken)));
+        let is_etcd = assessment.input.is_etcd();
+        let (members_poll, unused) = if is_etcd { (ETCD_POLL, DQLITE_POLL) } else { (DQLITE_POLL, ETCD_POLL) };
+        ["cluster", "peers"].into_iter().for_each(|item| put(unused, item, None));
+        let etcd = readings.etcd.certificates.as_ref().filter(|_| is_etcd);
+        put(ETCD_POLL, "", etcd.map(|reading| (reading.taken, observe::etcd(&readings, &assessment, cluster))));
+        put(members_poll, "cluster", probes.map(|reading| whole_cluster(reading.taken)));
         put(MICROK8S_POLL, "cluster", files.map(|reading| whole_cluster(reading.taken)));
         let probes = readings.probes.as_ref();
         let peers = probes.map(|reading| (reading.taken, observe::peers(&readings, &assessment, cluster)));
-        put(DQLITE_POLL, "peers", peers);
+        put(members_poll, "peers", peers);
         let expects_open_segment = assessment.expects_open_segment();
         let store = readings.store.as_ref();
         let store = store.map(|reading| (reading.taken, observe::store(&reading.value, expects_open_segment, cluster)));
@@ -184,7 +208,8 @@ impl Shared {
         let files = files.map(|reading| (reading.taken, observe::files(&reading.value, &assessment, cluster)));
         put(MICROK8S_POLL, "", files);
         let channel = readings.channel.as_ref();
-        let channel = channel.map(|reading| (reading.taken, observe::channel(&reading.value, cluster)));
+        let channel = channel
+            .map(|reading| (reading.taken, observe::channel(&reading.value, [cluster, readings.kind().backend()])));
         put(SNAPD_POLL, "", channel);
         drop(readings);
         *lock(&self.assessment) = Some(assessment);
@@ -204,6 +229,7 @@ impl Shared {
             was_full: readings.disk_was_full(),
             approved: approved.collect(),
             names: readings.learned_names(),
+            etcd: readings.etcd.members.clone(),
         };
         drop(readings);
         self.state.store(state);
@@ -220,7 +246,7 @@ impl Shared {
         let leader_index = lock(&self.readings).last_index_since(requested).filter(|_| is_leader);
         if fresh {
             let timeout = PROBE_DEADLINES * self.config.deadline.get();
-            self.on_demand.wait_spaced(&[DQLITE_POLL], requested, timeout).await;
+            self.on_demand.wait_spaced(&[DQLITE_POLL, ETCD_POLL], requested, timeout).await;
         }
         let mut report = lock(&self.readings).report(requested, fresh, &self.config);
         if let (Some(disk), Some(index)) = (&mut report.disk, leader_index) {
@@ -246,9 +272,9 @@ impl Shared {
             // first.
             lock(&self.readings).approve_stop(address, requested);
             self.assess(requested);
-            // The next round of this poll writes the state file. `safe-to-stop` without a running service ends after
+            // The next round of these polls writes the state file. `safe-to-stop` without a running service ends after
             // the response.
-            self.on_demand.wait(&[RAFT_POLL], Timestamp::now(), DISK_TIMEOUT).await;
+            self.on_demand.wait(&[RAFT_POLL, ETCD_POLL], Timestamp::now(), DISK_TIMEOUT).await;
         }
         response.to_http()
     }

@@ -15,6 +15,8 @@
 groups:
   - name: gjallarhorn-quorum
     terms:
+      # In a text: whether the datastore is etcd.
+      etcd: query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)
       separate: gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
       # Leaves out a node that is a cluster of its own beside a larger one.
       without_unjoined: |-
@@ -51,10 +53,10 @@ groups:
         {{- else if eq . "certificate_expired" }}has an expired cluster.crt
         {{- else if eq . "low_memory" }}has too little memory
         {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}
-      # The exporters on spares. An exporter of an earlier release does not say what its own node is, and is found by its name.
+      # The exporters on spares and learners. An exporter of an earlier release does not say what its own node is, and is found by its name.
       without_spares: |-
-        unless on (job, instance) quorum_own_member_info{role="spare"} == 1
-        unless on (cluster, node) quorum_member_info{role="spare"} == 1
+        unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
+        unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
       # Nodes are scraped at different times, so each log index is moved on to the present at its own rate.
       index_now: |-
         quorum_raft_last_index + (
@@ -105,7 +107,8 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ with $labels.instance }}{{ stripPort . }}, {{ end }}separate cluster alert cleared
           action: >-
-            To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set
+            {{ if ${etcd} }}Let the node join, if it should be a member.{{ else -}}
+            To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{ end }} To keep a cluster apart, set
             `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
           description: >-
             Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
@@ -159,10 +162,35 @@ groups:
           action: >-
             {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
             A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
-            {{- else }}Start the nodes that are down, one by one.{{ end }} Do not run `microk8s leave`, `remove-node` or `reset`.
+            {{- else }}Start the nodes that are down, one by one.{{ end }} Do not
+            {{ if ${etcd} }}remove members, reset the cluster or delete etcd's data.{{ else }}run `microk8s leave`, `remove-node` or `reset`.{{ end }}
           description: >-
             Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
           runbook_url: /runbooks/QuorumLost
+
+      - alert: EtcdAlarm
+        # It never ends by itself, but k3s disarms alarms after a defragmentation at its start.
+        for: 1m
+        clears_after: 30s
+        expr: max by (cluster, alarm) (quorum_alarm) == 1
+        identity: [cluster, alarm]
+        healthy: quorum_alarm
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ $nodes := query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
+            {{ $labels.cluster }}: etcd accepts no writes,
+            {{ if eq $labels.alarm "NOSPACE" }}its database is full. Compact and defragment it
+            {{- else }}the data of {{ with $nodes }}{{ (first .).Labels.node }}{{ else }}a member{{ end }} is corrupt. Replace that member{{ end }}
+          over: >-
+            {{ $labels.cluster }}: etcd {{ $labels.alarm }} alert cleared
+          action: >-
+            {{ if eq $labels.alarm "NOSPACE" }}Run `etcdctl compact` and `etcdctl defrag` as the runbook says
+            {{- else }}Stop and replace the member as the runbook says{{ end }}, then `etcdctl alarm disarm`.
+          description: >-
+            etcd has raised the alarm {{ $labels.alarm }}. Running pods keep running, but nothing can be started, moved or changed.
+          runbook_url: /runbooks/EtcdAlarm
 
       - alert: QuorumNoTolerance
         # Ten minutes: a planned reboot of one of three voters is over by then.
@@ -192,10 +220,10 @@ groups:
           action: >-
             {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
             A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
-            {{- else }}Bring back the node that is named: `microk8s start` there.{{ end }} Before you restart any other node, run
+            {{- else }}Bring back the node that is named: {{ if ${etcd} }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run
             `gjallarhorn-exporter safe-to-stop NODE`.
           description: >-
-            Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
+            Just enough voters are left for a quorum.{{ if not (${etcd}) }} `microk8s status` still says "high-availability: yes".{{ end }}
           runbook_url: /runbooks/QuorumNoTolerance
           nodes: >-
             {{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}
@@ -225,7 +253,7 @@ groups:
             {{ $members := query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster) -}}
             {{ $nodes := query (printf `${workers} + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster) -}}
             {{ $labels.cluster }}: HA is off
-            {{- if $nodes }}: {{ query (printf `${workers}` $labels.cluster) | first | value }} of {{ $nodes | first | value }} nodes joined as workers. It needs 3 that join without --worker
+            {{- if and $nodes (not (${etcd})) }}: {{ query (printf `${workers}` $labels.cluster) | first | value }} of {{ $nodes | first | value }} nodes joined as workers. It needs 3 that join without --worker
             {{- else }}, one failure stops the cluster.
             {{- with $why }}{{ with (first .).Labels.reason }}
             {{- if eq . "too_few_members" }}{{ with $members }} It has {{ (first .).Value }} nodes{{ end }}, add a third
@@ -236,8 +264,8 @@ groups:
           over: >-
             {{ $labels.cluster }}: HA off alert cleared
           action: >-
-            Find the reason: `gjallarhorn-exporter explain quorum`. With three nodes and the `ha-cluster` addon, HA turns on by
-            itself.
+            Find the reason: `gjallarhorn-exporter explain quorum`.
+            {{ if ${etcd} }}etcd needs three voters.{{ else }}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{ end }}
           description: >-
             The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
           runbook_url: /runbooks/HaNotEnabled
@@ -294,9 +322,10 @@ groups:
           over: >-
             {{ $labels.cluster }}: voter down alert cleared
           action: >-
-            On that node: `microk8s start`, or switch it on. Do not restart any other node until it is back.
+            On that node: {{ if ${etcd} }}start etcd{{ else }}`microk8s start`{{ end }}, or switch it on. Do not restart any other node until it is back.
           description: >-
-            A voter of the cluster's datastore is not responding. If there is a standby, it takes over within half a minute.
+            A voter of the cluster's datastore is not responding.
+            {{- if not (${etcd}) }} If there is a standby, it takes over within half a minute.{{ end }}
           runbook_url: /runbooks/VoterDown
           nodes: >-
             {{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}
@@ -328,7 +357,7 @@ groups:
             {{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared
           action: >-
             On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one:
-            `microk8s remove-node {{ $labels.node }} --force`.
+            {{ if ${etcd} }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ $labels.node }} --force`{{ end }}.
           description: >-
             A member without a vote is not responding. It cannot take the place of a voter that fails.
           runbook_url: /runbooks/GhostMember
@@ -360,6 +389,7 @@ groups:
             {{ with ${expiring} | sortByLabel "instance" -}}
             On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}:
             {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time.
+            {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.
             {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}
           description: >-
             {{ if eq $labels.file "cluster.crt" }}All members have this certificate, so they all reject each other from the same minute on.
@@ -394,7 +424,7 @@ groups:
           ${without_spares}
         identity: [job, instance, cluster]
         healthy: |-
-          quorum_store_writable and on (job, instance) quorum_raft_last_index
+          (quorum_store_writable and on (job, instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
           # A log is not in step only because the others are missing.
           unless on (cluster) (
             count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
@@ -412,7 +442,8 @@ groups:
           over: >-
             {{ $labels.cluster }}: voter {{ stripPort $labels.instance }}, disk alert cleared
           action: >-
-            On {{ stripPort $labels.instance }}: `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.
+            On {{ stripPort $labels.instance }}: {{ if ${etcd} }}read etcd's log, and check its disk and port 2380.{{ else -}}
+            `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{ end }}
             Do not stop any other node.
           description: >-
             This voter answers on the network but does not store anything. It is no help when another voter fails.
@@ -436,7 +467,8 @@ groups:
           summary: >-
             {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             {{ $labels.cluster }}:
-            {{- if and (not $behind) (${all_writable}) }} nothing is stored, although all voters have space. Check that Kubernetes runs
+            {{- if ${etcd} }} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs
+            {{- else if and (not $behind) (${all_writable}) }} nothing is stored, although all voters have space. Check that Kubernetes runs
             {{- else }} datastore accepts no writes, the Kubernetes API hangs.
             {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}{{ end }}
           over: >-
@@ -448,8 +480,9 @@ groups:
             {{- else }}{{ if ${all_writable} -}}
             On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.
             {{- else -}}
-            Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.
+            {{ if ${etcd} }}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
+            Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{ end }}
             {{- end }}{{ end }}
           description: >-
-            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if ${all_writable} }}, or Kubernetes does not run{{ end }}.
+            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if or (${etcd}) (${all_writable}) }}, or Kubernetes does not run{{ end }}.
           runbook_url: /runbooks/StoreFrozen

@@ -3,6 +3,8 @@
 groups:
   - name: gjallarhorn-quorum-optional
     terms:
+      # In a text: whether the datastore is etcd.
+      etcd: query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)
       # The cluster has a member list, and this node is not in it.
       member_gone: |-
         on (cluster) quorum_member_info
@@ -106,7 +108,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ stripPort $labels.instance }} to {{ $labels.node }}, connection alert cleared
           action: >-
-            On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} 19001` and `ip route get {{ $labels.node }}`.
+            On {{ stripPort $labels.instance }}: `nc -vz {{ $labels.node }} {{ if ${etcd} }}2379{{ else }}19001{{ end }}` and `ip route get {{ $labels.node }}`.
           description: >-
             The connection between two members is blocked. The cluster may stop when the leader changes.
           runbook_url: /runbooks/PartialPartition
@@ -126,7 +128,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, member list alert cleared
           action: >-
-            On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
+            On {{ $labels.node }}: {{ if ${etcd} }}read etcd's log{{ else }}`journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{ end }}.
           description: >-
             A voter or standby should have the leader's member list within seconds.
           runbook_url: /runbooks/RoleTableDiffers
@@ -151,7 +153,7 @@ groups:
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, removed node alert cleared
           action: >-
-            On {{ $labels.node }}: `microk8s leave`.
+            On {{ $labels.node }}: {{ if ${etcd} }}stop etcd{{ else }}`microk8s leave`{{ end }}.
           description: >-
             The node is running, but the leader does not list it as a member.
           runbook_url: /runbooks/RemovedNodeRunning
@@ -200,9 +202,10 @@ groups:
           over: >-
             {{ $labels.cluster }}: different certificates alert cleared
           action: >-
-            Compare them: `sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt` on each node.
+            Compare them:
+            {{ if ${etcd} }}`sha256sum` of etcd's authority{{ else }}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{ end }} on each node.
           description: >-
-            All nodes of a cluster need the same certificate and key.
+            All nodes of a cluster need the same {{ if ${etcd} }}authority{{ else }}certificate and key{{ end }}.
           runbook_url: /runbooks/CertMismatch
 
       # For SD cards and small disks: VoterLagging fires only when the disk is already full.

@@ -116,7 +116,9 @@ fn check_once(options: &Options, paths: &Paths, path: &str) -> anyhow::Result<Re
     };
     if (kind.look)(&assembly::settings(options)?, &paths.root).is_err_and(|failure| failure.kind == FailureKind::Absent)
     {
-        return Ok(cannot("this machine has no MicroK8s, run this on a node of the cluster"));
+        return Ok(cannot(
+            "this machine has no MicroK8s and no etcd that this user may read, run this on a node of the cluster",
+        ));
     }
     let options = Options { roles: vec![ROLE.to_owned()], ..options.clone() };
     let Assembly { health, roles, .. } = assembly::assemble(&options, paths)?;

@@ -165,15 +165,20 @@ fn redundancy(view: &ClusterView, voters: &[(Member, VoterStatus)], input: &Inpu
     let effective = voters.iter().filter(|(_, status)| status.is_effective()).count();
     let margin = difference(effective, quorum_size(voters.len()));
     let has_leader = view.leader.is_some();
-    let tolerable = if has_leader { usize::try_from(margin).unwrap_or(0) } else { 0 };
+    let can_commit = has_leader && margin >= 0 && input.etcd.alarms.is_empty();
+    let tolerable = if can_commit { usize::try_from(margin).unwrap_or(0) } else { 0 };
     let others = view.members.iter().filter(|member| member.role != Role::Voter && is_up(member)).count();
-    let can_commit = has_leader && margin >= 0;
+    let replaces_voters = can_commit && !input.is_etcd();
     Some(Redundancy {
         voters_online: voters.iter().filter(|(member, _)| is_up(member)).count(),
         voters_effective: effective,
         margin,
         failures_tolerable: tolerable,
-        failures_tolerable_sequential: if can_commit { sequential(effective + others).max(tolerable) } else { 0 },
+        failures_tolerable_sequential: if replaces_voters {
+            sequential(effective + others).max(tolerable)
+        } else {
+            tolerable
+        },
     })
 }
 
@@ -209,7 +214,10 @@ pub fn ha_reason(cluster: &ClusterStatus, input: &Input) -> HaReason {
     if cluster.ha() == Some(true) {
         return HaReason::Ok;
     }
-    local_reason(input).or_else(|| not_writable(cluster, input)).unwrap_or_else(|| no_redundancy(cluster))
+    let of_cluster = not_writable(cluster, input).unwrap_or_else(|| no_redundancy(cluster));
+    // The addon is no remedy for an etcd that is down, or for an external one with enough members.
+    let hides_etcd = !input.peers.is_empty() && input.is_etcd() && of_cluster != HaReason::TooFewMembers;
+    local_reason(input).filter(|reason| !(hides_etcd && *reason == HaReason::AddonDisabled)).unwrap_or(of_cluster)
 }
 
 fn local_reason(input: &Input) -> Option<HaReason> {
@@ -234,7 +242,10 @@ fn not_writable(cluster: &ClusterStatus, input: &Input) -> Option<HaReason> {
     if redundancy.margin < 0 {
         return Some(HaReason::NoQuorum);
     }
-    cluster.view.leader.is_none().then_some(HaReason::NoLeader)
+    if cluster.view.leader.is_none() {
+        return Some(HaReason::NoLeader);
+    }
+    (!input.etcd.alarms.is_empty()).then_some(HaReason::Alarm)
 }
 
 /// Why a cluster that can write has no voter to spare.
@@ -251,6 +262,7 @@ fn no_redundancy(cluster: &ClusterStatus) -> HaReason {
                 status,
                 VoterStatus::Failed(VoterFault::CannotWrite | VoterFault::Lagging(_))
                     | VoterStatus::Unverified(Uncertainty::LastSeenFailing)
+                    | VoterStatus::Unknown(Uncertainty::NotFollowing)
             )
     };
     let any_offline = cluster.voters.iter().any(|(_, status)| !status.is_effective() && !is_lagging(status));

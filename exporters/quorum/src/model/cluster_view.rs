@@ -23,6 +23,8 @@ pub struct ClusterView {
     pub leaders_claimed: Vec<String>,
     /// Ids that any member names as the leader.
     pub leaders_named: BTreeSet<u64>,
+    /// Whether its standbys are learners of etcd, which do not tell their member list.
+    pub has_learners: bool,
 }
 
 impl ClusterView {
@@ -38,7 +40,7 @@ impl ClusterView {
         let leader =
             members.iter().find(|member| Some(member.address.as_str()) == leader && member.role == Role::Voter);
         let leader = leader.cloned();
-        ClusterView { authority, members, leader, leaders_claimed, leaders_named }
+        ClusterView { authority, members, leader, leaders_claimed, leaders_named, has_learners: input.is_etcd() }
     }
 
     /// The member at an address.
@@ -72,8 +74,12 @@ impl ClusterView {
         if !self.is_authoritative() {
             return None;
         }
+        let role = self.member(&peer.address).map(|member| member.role);
+        if self.has_learners && role == Some(Role::Standby) {
+            return None;
+        }
         let same = self.has_same_members(&answer.members);
-        Some(match self.member(&peer.address).map(|member| member.role) {
+        Some(match role {
             Some(Role::Voter | Role::Standby) if same => Comparison::Same,
             Some(Role::Voter | Role::Standby) => Comparison::Differs,
             Some(Role::Spare) if same => Comparison::Same,
@@ -98,7 +104,7 @@ pub enum Comparison {
 
 /// The smallest majority of this many voters.
 #[must_use]
-pub(super) const fn quorum_size(voters: usize) -> usize {
+pub(crate) const fn quorum_size(voters: usize) -> usize {
     voters / 2 + 1
 }
 

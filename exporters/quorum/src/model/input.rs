@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
+use super::etcd::EtcdInput;
 use super::node_kind::NodeKind;
 use super::node_names::NodeNames;
 use crate::labels::DownCause;
@@ -102,13 +103,15 @@ pub struct LocalNode {
     pub address: Option<String>,
     /// MicroK8s' lock files that exist; `None` if the folder cannot be read.
     pub locks: Option<BTreeSet<Lock>>,
+    /// It has etcd and no MicroK8s.
+    pub has_only_etcd: bool,
 }
 
 impl LocalNode {
     /// What it does for the datastore.
     #[must_use]
     pub fn kind(&self) -> NodeKind {
-        NodeKind::of(self.locks.as_ref())
+        if self.has_only_etcd { NodeKind::Etcd } else { NodeKind::of(self.locks.as_ref()) }
     }
 
     /// Whether a lock file is known to exist.
@@ -125,10 +128,12 @@ pub struct Input {
     pub local: LocalNode,
     /// The last round of probes; empty if nobody could be probed (no key, no addresses).
     pub peers: Vec<Peer>,
-    /// The member list in `cluster.yaml`.
+    /// The member list in `cluster.yaml`; with etcd, the last one that was seen.
     pub cluster_yaml: Option<Vec<Member>>,
     /// Disks by address of the member.
     pub disks: BTreeMap<String, Disk>,
+    /// What the members of etcd said; empty with dqlite.
+    pub etcd: EtcdInput,
     /// Members whose disks cannot be seen now, and that could not write when they were last seen.
     pub last_seen_failing: BTreeSet<String>,
     /// Why members do not answer, by address, as far as that is known.
@@ -152,18 +157,30 @@ impl Input {
         self.peers.iter().find(|peer| peer.address == address)
     }
 
+    /// Whether the datastore is etcd.
+    #[must_use]
+    pub fn is_etcd(&self) -> bool {
+        self.local.kind() == NodeKind::Etcd
+    }
+
+    /// The address and last index of each log that is known.
+    fn indexes(&self) -> impl Iterator<Item = (&String, u64)> {
+        let of_etcd = self.etcd.logs.iter().map(|(address, log)| (address, log.index));
+        self.disks.iter().map(|(address, disk)| (address, disk.last_index)).chain(of_etcd)
+    }
+
     /// The last index of the longest log that is known.
     #[must_use]
     pub fn highest_index(&self) -> Option<u64> {
-        self.disks.values().map(|disk| disk.last_index).max()
+        self.indexes().map(|(_, index)| index).max()
     }
 
     /// How many entries the log of a member is behind the longest one; `None` if its disk is unknown, or no other is
     /// known.
     #[must_use]
     pub fn lag(&self, address: &str) -> Option<u64> {
-        let own = self.disks.get(address).filter(|_| self.disks.len() > 1)?;
-        Some(self.highest_index()?.saturating_sub(own.last_index))
+        let (_, own) = self.indexes().find(|(one, _)| *one == address).filter(|_| self.indexes().count() > 1)?;
+        Some(self.highest_index()?.saturating_sub(own))
     }
 
     /// Another member whose exporter reaches this address.

@@ -6,6 +6,7 @@
 //! - [`voter_status`]: whether a voter works, and why that may be uncertain.
 //! - [`cluster_status`]: quorum, margin, tolerable failures, and why one more failure is not survived.
 //! - [`safe_to_stop`]: which node may be stopped.
+//! - [`etcd`]: what is different with etcd.
 //! - [`history`]: what only time shows: elections, time without a leader, a log that does not grow.
 //!
 //! Nothing is guessed. "Yes, it may be stopped" needs voters that are verified to write. "No" needs voters that are
@@ -13,6 +14,7 @@
 
 pub mod cluster_status;
 pub mod cluster_view;
+pub mod etcd;
 pub mod history;
 pub mod input;
 pub mod node_kind;

@@ -3,8 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::labels::{CERTIFICATES, WORKER_CERTIFICATES};
+use crate::labels::{CERTIFICATES, DQLITE, ETCD, LEARNER, WORKER_CERTIFICATES};
 use crate::parse::files::Lock;
+use crate::parse::wire::Role;
 
 /// The kind of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -14,7 +15,7 @@ pub enum NodeKind {
     Dqlite,
     /// It joined with `--worker`: it has neither a control plane nor a datastore.
     Worker,
-    /// It has a control plane that uses etcd: the addon ha-cluster is off, or the datastore is on other machines.
+    /// It uses etcd: MicroK8s without the addon ha-cluster or with a datastore on other machines, k3s, or kubeadm.
     Etcd,
 }
 
@@ -29,13 +30,25 @@ impl NodeKind {
         }
     }
 
-    /// The certificates that such a node may use.
+    /// The label `backend`.
+    #[must_use]
+    pub fn backend(self) -> &'static str {
+        if self == NodeKind::Etcd { ETCD } else { DQLITE }
+    }
+
+    /// What its datastore calls a role.
+    #[must_use]
+    pub fn role_word(self, role: Role) -> &'static str {
+        if self == NodeKind::Etcd && role == Role::Standby { LEARNER } else { role.word() }
+    }
+
+    /// The certificates of MicroK8s that such a node may use.
     pub fn certificates(self) -> impl Iterator<Item = &'static str> {
         CERTIFICATES.iter().copied().filter(move |file| match self {
             NodeKind::Worker => WORKER_CERTIFICATES.contains(file),
             _ if *file == "cluster.crt" => self == NodeKind::Dqlite,
             // A worker has these copies of the control plane's certificates.
-            _ => !file.ends_with(".remote.crt"),
+            _ => !file.ends_with(".remote.crt") && !file.starts_with("etcd-"),
         })
     }
 }

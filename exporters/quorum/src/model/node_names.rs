@@ -48,7 +48,9 @@ impl NodeNames {
         let name = self.name_of(&member.address);
         let short = name.split('.').next().filter(|_| self.has_name(&member.address)).unwrap_or(name);
         let names = [member.address.as_str(), host(&member.address), name, short];
-        names.iter().any(|name| name.eq_ignore_ascii_case(text)) || (member.id != 0 && member.id.to_string() == text)
+        // etcd's tools write an id in hexadecimal digits. A short one is more likely a name or a decimal id.
+        let is_id = member.id.to_string() == text || (text.len() > 12 && format!("{:x}", member.id) == text);
+        names.iter().any(|name| name.eq_ignore_ascii_case(text)) || (member.id != 0 && is_id)
     }
 }
 

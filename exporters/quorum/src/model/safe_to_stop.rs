@@ -49,6 +49,8 @@ enum Reason {
     QuorumLost,
     /// The quorum is lost because this node stays behind, and its restart may bring the quorum back.
     RestartNeeded,
+    /// etcd has raised an alarm, and accepts no writes.
+    Alarm,
     /// The node is needed: without it at most this many voters work.
     Needed(usize),
     /// There is no leader, or two nodes claim to be and neither has a quorum.
@@ -88,6 +90,9 @@ impl Reason {
             let any_unknown = cluster.voters.iter().any(|(_, status)| matches!(status, VoterStatus::Unknown(_)));
             return if any_unknown { Reason::LeaderNotVisible } else { Reason::NoLeader };
         }
+        if !input.etcd.alarms.is_empty() {
+            return Reason::Alarm;
+        }
         if other_approved_stop(member, cluster, input).is_some() {
             return Reason::OtherStopApproved;
         }
@@ -103,7 +108,9 @@ impl Reason {
     fn answer(self) -> SafeToStop {
         match self {
             Reason::EnoughVoters(_) => SafeToStop::Yes,
-            Reason::QuorumLost | Reason::RestartNeeded | Reason::Needed(_) | Reason::NoLeader => SafeToStop::No,
+            Reason::QuorumLost | Reason::RestartNeeded | Reason::Alarm | Reason::Needed(_) | Reason::NoLeader => {
+                SafeToStop::No
+            }
             Reason::MembersUnknown
             | Reason::QuorumNotVisible(_)
             | Reason::LeaderNotVisible
@@ -127,7 +134,7 @@ fn other_approved_stop<'a>(member: &Member, cluster: &ClusterStatus, input: &'a 
 fn may_promote(member: &Member, cluster: &ClusterStatus, input: &Input) -> bool {
     let is_up = |voter: &Member| input.peer(&voter.address).is_some_and(Peer::is_up);
     let mut others = cluster.view.with_role(Role::Voter).filter(|voter| voter.address != member.address);
-    cluster.view.members.len() > cluster.voters.len() && others.any(|voter| !is_up(voter))
+    !input.is_etcd() && cluster.view.members.len() > cluster.voters.len() && others.any(|voter| !is_up(voter))
 }
 
 /// Whether the quorum is lost. A minority that is cut off sees the same timeouts as the survivors of a disaster. So
@@ -153,7 +160,7 @@ pub(super) fn safe_to_change(cluster: &ClusterStatus, input: &Input) -> Option<b
     if !view.is_authoritative() {
         return None;
     }
-    if voters.iter().any(|(_, status)| !status.may_be_working()) {
+    if voters.iter().any(|(_, status)| !status.may_be_working()) || !input.etcd.alarms.is_empty() {
         return Some(false);
     }
     if view.leader.is_none() {
@@ -218,7 +225,9 @@ fn sentence(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &In
     let node = input.names.name_of(&member.address);
     let answer = match reason.answer() {
         // "Do not stop it" would forbid the restart that fixes the cluster.
-        SafeToStop::No if reason == Reason::RestartNeeded => "No, the cluster accepts no writes as it is".to_owned(),
+        SafeToStop::No if matches!(reason, Reason::RestartNeeded | Reason::Alarm) => {
+            "No, the cluster accepts no writes as it is".to_owned()
+        }
         SafeToStop::Yes => format!("Yes, {node} can be stopped"),
         SafeToStop::No => format!("No, do not stop {node}"),
         SafeToStop::CannotTell => format!("Cannot tell whether {node} can be stopped"),
@@ -229,7 +238,7 @@ fn sentence(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &In
 fn describe(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &Input) -> String {
     let (needed, all) = (cluster.quorum_size(), cluster.voters.len());
     match reason {
-        Reason::MembersUnknown => members_unknown(cluster),
+        Reason::MembersUnknown => members_unknown(cluster, input),
         Reason::QuorumNotVisible(seen) => format!(
             "voters seen from here: {seen} of {all}, needed: {needed}, so the quorum is lost or this node is cut off{}; do \
              not stop any node",
@@ -239,6 +248,7 @@ fn describe(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &In
             format!("the quorum is lost already, voters needed: {needed} of {all}{}", failed_voters(cluster, input))
         }
         Reason::RestartNeeded => Uncertainty::StaysBehind.describe(input.names.name_of(&member.address), &input.names),
+        Reason::Alarm => input.etcd.describe_alarms(input).unwrap_or_default(),
         Reason::Needed(_) if all == 1 => "it is the only voter".to_owned(),
         Reason::Needed(left) => {
             format!("voters left without it: {left} of {all}, needed: {needed}{}", failed_voters(cluster, input))
@@ -251,7 +261,7 @@ fn describe(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &In
         Reason::PromotionPossible => {
             format!("another node may be taking the place of a voter{}{WAIT}", failed_voters(cluster, input))
         }
-        Reason::EnoughVoters(left) => enough_voters(member, left, cluster),
+        Reason::EnoughVoters(left) => enough_voters(member, left, cluster, input),
         Reason::NotVerified => {
             let voters = unverified_voters(member, cluster, input);
             format!("not enough is known about the remaining voters{voters}")
@@ -268,22 +278,22 @@ fn other_stop_approved(member: &Member, cluster: &ClusterStatus, input: &Input) 
     )
 }
 
-fn members_unknown(cluster: &ClusterStatus) -> String {
+fn members_unknown(cluster: &ClusterStatus, input: &Input) -> String {
     match cluster.view.authority {
-        Authority::File => {
+        Authority::File if !input.is_etcd() => {
             "no voter responds, and cluster.yaml may be out of date; run this on another node".to_owned()
         }
         _ => "no voter responds, so the members are unknown; run this on another node".to_owned(),
     }
 }
 
-fn enough_voters(member: &Member, left: usize, cluster: &ClusterStatus) -> String {
+fn enough_voters(member: &Member, left: usize, cluster: &ClusterStatus, input: &Input) -> String {
     let (needed, all) = (cluster.quorum_size(), cluster.voters.len());
     let enough = format!("working voters left without it: {left} of {all}, needed: {needed}");
     match cluster.view.member(&member.address).map(|member| member.role) {
         None => format!("it is not a member; {enough}"),
         Some(Role::Voter) => enough,
-        Some(role) => format!("it is a {} and does not vote; {enough}", role.word()),
+        Some(role) => format!("it is a {} and does not vote; {enough}", input.local.kind().role_word(role)),
     }
 }
 
@@ -312,7 +322,11 @@ fn unverified_voters(member: &Member, cluster: &ClusterStatus, input: &Input) ->
     let any = |is: fn(&Uncertainty) -> bool| {
         others.iter().any(|(_, status)| matches!(status, VoterStatus::Unverified(reason) if is(reason)))
     };
-    let hint = match any(Uncertainty::needs_other_exporters) {
+    // With dqlite the disk of such a voter is unknown too, which is in the reasons already.
+    let has_no_report = |one: &&&str| input.is_etcd() && reaches(one, one, input).is_none();
+    let silent: Vec<&str> = addresses.iter().filter(has_no_report).map(|one| names.name_of(one)).collect();
+    reasons.extend(silent.iter().map(|node| format!("cannot see from here whom {node} reaches")));
+    let hint = match any(Uncertainty::needs_other_exporters) || !silent.is_empty() {
         true => CHECK_EXPORTERS,
         // The reason itself says what to do.
         false if any(Uncertainty::needs_restart) => "",

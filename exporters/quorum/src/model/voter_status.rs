@@ -83,6 +83,9 @@ impl VoterStatus {
             }
             Some(Some(answer)) => {
                 let named = answer.leader.as_ref().map(|leader| leader.address.as_str());
+                if input.is_etcd() {
+                    return super::etcd::voter_status(address, named, view, input);
+                }
                 uncertainty(address, named, view, input).map_or(VoterStatus::Verified, VoterStatus::Unverified)
             }
         }

@@ -134,6 +134,11 @@ pub fn snap_version(text: &str) -> Result<String, Malformed> {
 /// The data folder in `args/k8s-dqlite`, with `${SNAP_DATA}` replaced; `None` if the file does not name one.
 #[must_use]
 pub fn storage_dir(arguments: &str, snap_data: &str) -> Option<String> {
+    Some(flag(arguments, "--storage-dir")?.replace("${SNAP_DATA}", snap_data).replace("$SNAP_DATA", snap_data))
+}
+
+/// The last value of a flag in a file of the folder `args`, without quotes.
+pub(crate) fn flag<'a>(arguments: &'a str, name: &str) -> Option<&'a str> {
     let arguments =
         arguments.lines().filter(|line| !line.trim_start().starts_with('#')).flat_map(str::split_whitespace);
     let mut after_flag = false;
@@ -141,11 +146,10 @@ pub fn storage_dir(arguments: &str, snap_data: &str) -> Option<String> {
     for argument in arguments {
         if after_flag {
             found = Some(argument);
-        } else if let Some(value) = argument.strip_prefix("--storage-dir=") {
+        } else if let Some(value) = argument.strip_prefix(name).and_then(|rest| rest.strip_prefix('=')) {
             found = Some(value);
         }
-        after_flag = argument == "--storage-dir";
+        after_flag = argument == name;
     }
-    let found = found?.trim_matches(['"', '\'']);
-    Some(found.replace("${SNAP_DATA}", snap_data).replace("$SNAP_DATA", snap_data))
+    Some(found?.trim_matches(['"', '\'']))
 }

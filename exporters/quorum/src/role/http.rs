@@ -84,11 +84,10 @@ pub(super) fn safe_to_stop(node: &str, assessment: &Assessment, now: Timestamp, 
         return StopResponse::new(node, worker.safe_to_stop, worker.sentence.clone());
     }
     match input.local.kind() {
-        NodeKind::Dqlite => {}
+        NodeKind::Dqlite | NodeKind::Etcd => {}
         NodeKind::Worker => {
             return cannot_tell("this node is a worker; run this on a node of the control plane".to_owned());
         }
-        NodeKind::Etcd => return cannot_tell("this node does not use dqlite".to_owned()),
     }
     let Some(probed) = assessment.probed else {
         return cannot_tell(match &assessment.probe_error {

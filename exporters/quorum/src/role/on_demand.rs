@@ -97,10 +97,10 @@ impl OnDemandPolls {
         tokio::time::timeout(timeout, waiting).await.is_ok()
     }
 
-    /// The polls without a complete round that began after `requested`.
+    /// The polls without a complete round that began after `requested`. One that this host does not have is left out.
     fn outdated(&self, polls: &[&'static str], requested: Timestamp) -> Vec<&'static str> {
         let rounds = lock(&self.complete_rounds);
         let is_fresh = |poll: &&str| rounds.get(*poll).is_some_and(|began| requested.since(*began).is_zero());
-        polls.iter().copied().filter(|poll| !is_fresh(poll)).collect()
+        polls.iter().copied().filter(|poll| self.nudges.contains_key(poll) && !is_fresh(poll)).collect()
     }
 }

@@ -1,5 +1,6 @@
 //! The polls. Each reads a source, stores what it read where all threads can see it, and assesses the cluster again.
 
+mod etcd;
 mod exporters;
 
 use std::collections::BTreeSet;
@@ -12,13 +13,14 @@ use gjallarhorn_service::role::{Pace, Poll};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use super::readings::{Reading, Readings};
-use super::{DQLITE_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
+use super::{DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
 use crate::model::NodeKind;
 use crate::source::dqlite::{DqliteClient, Resolver, Timeouts};
 use crate::source::identity::IdentityFiles;
 use crate::source::node_files::NodeFiles;
 use crate::source::raft::{DataFolder, Store};
 use crate::source::snapd;
+use etcd::EtcdPoll;
 use exporters::ExportersPoll;
 
 /// How often snapd is asked: a channel is changed by hand, before an upgrade.
@@ -47,6 +49,11 @@ pub(crate) fn all(shared: &Arc<Shared>) -> Vec<Poll> {
         Poll::every(config.files_interval.get(), MICROK8S_POLL, move |now| files.read_files(now)),
     ];
     polls.push(snapd_poll(shared));
+    // All polls so far are about MicroK8s.
+    polls.retain(|_| !lock(&shared.readings).etcd.is_without_microk8s);
+    let mut etcd = EtcdPoll::new(shared);
+    let poll = Poll::every(config.interval.get(), ETCD_POLL, move |now| etcd.round(now));
+    polls.push(poll.deadline(40 * deadline).nudged_by(&on_demand.nudge(ETCD_POLL)));
     if config.exporters.is_on() {
         let mut exporters = ExportersPoll::new(shared);
         let poll = Poll::every(config.interval.get(), EXPORTERS_POLL, move |now| exporters.round(now));
@@ -92,7 +99,8 @@ impl Shared {
 
     /// The kind of this node. Reads the files first if that has not been done: the first rounds of all polls begin at the same time.
     pub(super) fn node_kind(&self, now: Timestamp) -> NodeKind {
-        if lock(&self.readings).files.is_none() {
+        let is_unread = |readings: &Readings| readings.files.is_none() && !readings.etcd.is_without_microk8s;
+        if is_unread(&lock(&self.readings)) {
             // The files' own poll reports the failure.
             let _ = self.read_files(now);
         }
@@ -127,9 +135,12 @@ impl DqlitePoll {
 
     fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
         let complete = self.shared.on_demand.take_request(DQLITE_POLL);
-        if self.shared.node_kind(now) != NodeKind::Dqlite {
-            self.client = None;
-            self.shared.update(now, Readings::forget_dqlite);
+        let kind = self.shared.node_kind(now);
+        if kind != NodeKind::Dqlite {
+            // Later probes are those of etcd.
+            if self.client.take().is_some() || kind == NodeKind::Worker {
+                self.shared.update(now, Readings::forget_dqlite);
+            }
             self.shared.on_demand.finished(DQLITE_POLL, now, complete);
             return Ok(());
         }

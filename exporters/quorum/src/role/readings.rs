@@ -6,6 +6,7 @@
 mod approved_stops;
 mod disk_full;
 mod down_cause;
+mod etcd;
 mod log_sync;
 mod max_rtt;
 mod model_input;
@@ -32,6 +33,7 @@ use crate::source::raft::Store;
 
 pub(crate) use approved_stops::ApprovedStops;
 use disk_full::{Contact, DiskFull};
+use etcd::EtcdReadings;
 use log_sync::LogSync;
 pub(crate) use max_rtt::MaxRtt;
 pub(crate) use workers::{Workers, is_host_name};
@@ -73,6 +75,8 @@ pub(crate) struct Readings {
     pub(crate) probe_error: Option<String>,
     /// This node's Raft folder.
     pub(crate) store: Option<Reading<Store>>,
+    /// What is known about etcd.
+    pub(crate) etcd: EtcdReadings,
     /// MicroK8s' files.
     pub(crate) files: Option<Reading<NodeFiles>>,
     /// The channel that MicroK8s' snap follows.
@@ -142,7 +146,13 @@ impl Readings {
 
     /// The kind of this node.
     pub(crate) fn kind(&self) -> NodeKind {
-        self.files.as_ref().map(|reading| reading.value.kind).unwrap_or_default()
+        let of_files = self.files.as_ref().map(|reading| reading.value.kind).unwrap_or_default();
+        if self.etcd.is_without_microk8s { NodeKind::Etcd } else { of_files }
+    }
+
+    /// The name of this host.
+    fn host(&self) -> Option<&String> {
+        self.files.as_ref().and_then(|reading| reading.value.host.as_ref().ok()).or(self.etcd.host.as_ref())
     }
 
     /// Drops what is known of dqlite: this node does not use it.
@@ -196,7 +206,8 @@ impl Readings {
         self.log_sync.set_leader(self.leader.as_ref().map(|leader| leader.id));
         self.compare_logs(config);
         let metadata = self.store.as_ref().and_then(|reading| reading.value.metadata.as_ref().ok()?.as_ref());
-        self.history.add_round(now, &status.view, &input, metadata.map(|metadata| metadata.term));
+        let term = metadata.map(|metadata| metadata.term).or(self.etcd.own_status().map(|status| status.term));
+        self.history.add_round(now, &status.view, &input, term);
         self.members = status.view.members.iter().map(|member| member.address.clone()).collect();
     }
 
@@ -304,8 +315,11 @@ impl Readings {
         all
     }
 
-    /// The address of this node's member, if `info.yaml` could be read.
+    /// The address of this node's member, if it is known.
     pub(crate) fn own_address(&self) -> Option<String> {
+        if self.kind() == NodeKind::Etcd {
+            return self.etcd.own.clone();
+        }
         self.files.as_ref()?.value.info.as_ref().ok().map(|info| info.address.clone())
     }
 

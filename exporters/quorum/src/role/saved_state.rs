@@ -11,6 +11,7 @@ use gjallarhorn_service::{Failure, bounded};
 use serde::{Deserialize, Serialize};
 
 use super::lock;
+use crate::source::etcd::members::EtcdMember;
 
 /// The layout of the file.
 const VERSION: u32 = 1;
@@ -28,9 +29,12 @@ pub(super) struct SavedState {
     pub(super) was_full: bool,
     /// When the stop of each member was approved, in milliseconds since boot.
     pub(super) approved: BTreeMap<String, u64>,
-    /// The host names of the other members, by address. They alone outlast a reboot.
+    /// The host names of the other members, by address. They outlast a reboot.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) names: BTreeMap<String, String>,
+    /// The members of etcd. So do they.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) etcd: Vec<EtcdMember>,
 }
 
 /// The content of the file.
@@ -61,7 +65,7 @@ impl StateStore {
         let content = file.load_or_default::<Option<Content>>("the datastore")?;
         let saved = match content {
             Some(content) if content.boot == boot => content.kept,
-            Some(content) => SavedState { names: content.kept.names, ..SavedState::default() },
+            Some(content) => SavedState { names: content.kept.names, etcd: content.kept.etcd, ..SavedState::default() },
             None => SavedState::default(),
         };
         Ok((StateStore { file, boot, last_written: Mutex::new(saved.clone()) }, saved))

@@ -27,6 +27,7 @@ use crate::parse::wire::{Description, Leader, Member};
 use probe::{Peer, ProbeContext};
 
 pub use connection::Resolver;
+pub(super) use connection::{Lookup, connect_first};
 pub use failure::{PeerFailure, ProbeError, Step};
 
 /// The timeout of each step. A probe takes at most the sum, with three requests.

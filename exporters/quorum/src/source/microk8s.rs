@@ -20,7 +20,7 @@ use crate::parse::wire::Member;
 mod tests;
 
 /// The snap's data, below the root. `current` is a link to the revision.
-const DATA: &str = "/var/snap/microk8s/current";
+pub(crate) const DATA: &str = "/var/snap/microk8s/current";
 /// dqlite's data folder, unless `args/k8s-dqlite` names another.
 const BACKEND: &str = "/var/snap/microk8s/current/var/kubernetes/backend";
 /// The snap itself.
@@ -85,6 +85,12 @@ impl Microk8s {
     pub fn check_installed(&self) -> Result<(), Failure> {
         let path = self.path(DATA);
         fs::metadata(&path).map(drop).map_err(|error| with_hint(Failure::io("find", &path, error)))
+    }
+
+    /// Whether it is installed, even if it may not be read.
+    #[must_use]
+    pub fn is_installed(&self) -> bool {
+        !self.check_installed().is_err_and(|failure| failure.kind == FailureKind::Absent)
     }
 
     /// dqlite's data folder. If `args/k8s-dqlite` cannot be read, it is the default one.

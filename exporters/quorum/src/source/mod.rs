@@ -1,7 +1,8 @@
 //! Reads bytes from everything that the role observes. Nothing here writes.
 //!
 //! - [`dqlite`]: probes every dqlite member with the three requests of [`crate::parse::wire`].
-//! - [`identity`]: the certificate and key for these connections, read again when they are replaced.
+//! - [`etcd`]: the same for etcd, with the two requests of [`crate::parse::etcd`].
+//! - [`identity`]: the certificate and key for dqlite, read again when they are replaced.
 //! - [`raft`]: reads dqlite's data folder on this node.
 //! - [`microk8s`]: MicroK8s' files; [`node_files`] reads all of them, and what the kernel counts for its services.
 //! - [`snapd`]: asks snapd which channel the snap follows.
@@ -11,6 +12,7 @@
 
 pub mod cluster_secret;
 pub mod dqlite;
+pub mod etcd;
 pub mod identity;
 pub mod microk8s;
 pub(crate) mod node_files;

@@ -110,12 +110,13 @@ impl NodeFiles {
     }
 }
 
-fn is_local(address: &str) -> Option<bool> {
+/// Whether an address belongs to this machine; `None` if it is a name.
+pub(crate) fn is_local(address: &str) -> Option<bool> {
     let address: IpAddr = node_names::host(address).parse().ok()?;
     microk8s::is_local(address)
 }
 
-fn host_name(root: &Path) -> Result<String, Failure> {
+pub(crate) fn host_name(root: &Path) -> Result<String, Failure> {
     let text = bounded::read_text(&root.join("proc/sys/kernel/hostname"), HOST_LIMIT)?;
     Ok(text.trim().to_owned())
 }

@@ -59,10 +59,14 @@ pub struct PeerExporters {
 
 /// A runtime that may be dropped on an event loop, as the polls are when a command ends.
 #[derive(Debug)]
-struct OwnRuntime(Option<Runtime>);
+pub(super) struct OwnRuntime(Option<Runtime>);
 
 impl OwnRuntime {
-    fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
+    pub(super) fn new() -> std::io::Result<OwnRuntime> {
+        Ok(OwnRuntime(Some(Builder::new_current_thread().enable_all().build()?)))
+    }
+
+    pub(super) fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
         match &self.0 {
             Some(runtime) => runtime.block_on(future),
             None => unreachable!("it is taken only when it is dropped"),
@@ -95,8 +99,7 @@ impl PeerExporters {
         let credentials = config.credentials_file.as_ref().map(|file| file.read_private(&environment)).transpose()?;
         let basic = |pair: Secret| Secret::new(format!("Basic {}", BASE64_STANDARD.encode(pair.reveal())));
         let client = Client::new(settings).map_err(|error| start_failed().because(error))?;
-        let runtime = Builder::new_current_thread().enable_all().build();
-        let runtime = OwnRuntime(Some(runtime.map_err(|error| start_failed().because(error))?));
+        let runtime = OwnRuntime::new().map_err(|error| start_failed().because(error))?;
         let (config, discovery) = (config.clone(), Discovery::new(4 * timeout)?);
         Ok(PeerExporters { timeout, config, client, discovery, authorization: credentials.map(basic), runtime })
     }

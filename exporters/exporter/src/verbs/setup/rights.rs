@@ -1,4 +1,4 @@
-//! What the service may not do by itself and needs on this host: groups and devices. The unit has what every host needs.
+//! What the service may not do by itself and needs on this host: groups, devices and certificates. The unit has what every host needs.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,6 +7,7 @@ use std::path::Path;
 
 use gjallarhorn_role_pi::access;
 use gjallarhorn_role_pi::parse::answer::Device;
+use gjallarhorn_role_quorum::exporter::{Distribution, NO_CREDENTIAL};
 use gjallarhorn_service::bounded;
 
 use crate::registry::Settings;
@@ -36,6 +37,13 @@ pub(super) fn needed(root: &Path, settings: &Settings) -> BTreeSet<Right> {
         if root.join("var/snap/microk8s").is_dir() && groups.id(group).is_some() {
             add(format!("SupplementaryGroups={group}"), "MicroK8s shows its datastore only to this group".into());
         }
+    }
+    for (name, file) in Distribution::installed(root).into_iter().flat_map(Distribution::credentials) {
+        add(
+            format!("LoadCredential={name}:{file}"),
+            "only root may read it, and etcd answers only with its certificates".into(),
+        );
+        add(format!("SetCredential={name}:{NO_CREDENTIAL}"), "the service also starts without that file".into());
     }
     if access::device(&root.join("dev")) == Some(Device::Vcio) {
         add("DeviceAllow=/dev/vcio r".into(), "this kernel has no other device to ask the Pi's firmware".into());
@@ -150,6 +158,16 @@ mod tests {
         let settings: Vec<_> =
             needed(host.path(), &Settings::default()).into_iter().map(|right| right.setting).collect();
         assert_eq!(settings, ["SupplementaryGroups=snap_microk8s"]);
+    }
+
+    #[test]
+    fn k3s_with_etcd_hands_over_its_client_certificate_and_no_key_of_an_authority() {
+        let tls = "var/lib/rancher/k3s/server/tls/etcd";
+        assert_eq!(settings(&[&format!("{tls}/client.key")], ""), [""; 0]);
+        let files = ["client.crt", "client.key", "server-ca.crt"];
+        let loaded = files.map(|file| format!("LoadCredential=k3s-{file}:/{tls}/{file}"));
+        let defaults = files.map(|file| format!("SetCredential=k3s-{file}:none"));
+        assert_eq!(settings(&["var/lib/rancher/k3s/server/db/etcd/member/wal"], ""), [loaded, defaults].concat());
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Test clusters whose nodes are letters; `a` is this node. Every node reaches every other and reports its disk, until
 //! a test changes that.
 
+mod etcd;
 mod history;
 mod properties;
 mod sentences;
@@ -60,7 +61,11 @@ impl TestCluster {
         };
         let addresses: Vec<String> = members.iter().map(|member| member.address.clone()).collect();
         let up: BTreeMap<String, bool> = addresses.iter().map(|address| (address.clone(), true)).collect();
-        let local = LocalNode { address: Some(address('a')), locks: Some(BTreeSet::from([Lock::HaCluster])) };
+        let local = LocalNode {
+            address: Some(address('a')),
+            locks: Some(BTreeSet::from([Lock::HaCluster])),
+            ..LocalNode::default()
+        };
         TestCluster(Input {
             local,
             peers: members.iter().map(|m| Peer { address: m.address.clone(), answer: Ok(answer(m)) }).collect(),

@@ -62,12 +62,15 @@ impl ExportersPoll {
             Some(_) => readings.addresses(&shared.config).into_iter().filter(|one| Some(one) != own.as_ref()).collect(),
             None => others().map(|result| result.address.clone()).collect(),
         };
+        // The hosts of an external etcd rarely have exporters, and only `safe-to-stop` needs them, which says so itself.
+        let is_optional =
+            readings.kind() == NodeKind::Etcd && (own.is_none() || !shared.config.exporters.is_configured());
         drop(readings);
         let hosts = self.hosts(&addresses);
         let reports = self.client()?.fetch_everywhere(&hosts, secret, fresh);
         let outcome = self.outcome(&reports, any_member_up);
         shared.update(now, |readings| readings.add_reports(now, own_index, reports, &shared.config));
-        outcome
+        if is_optional { Ok(()) } else { outcome }
     }
 
     fn outcome(&mut self, reports: &[ReportResult], any_member_up: bool) -> Result<(), Failure> {

@@ -7,6 +7,7 @@ use gjallarhorn_service::Timestamp;
 use super::Readings;
 use crate::config::Config;
 use crate::labels::DownCause;
+use crate::model::NodeKind;
 use crate::model::input::has_space_for_segment;
 use crate::parse::files::Lock;
 
@@ -28,7 +29,7 @@ impl Readings {
             DownCause::LogGap => store.is_some_and(|store| store.gaps > 0),
             DownCause::DiskFull => !has_space_for_segment(free),
             DownCause::CertificateExpired => not_after.is_some_and(|end| end < now.unix.as_secs()),
-            DownCause::LowMemory => has_lock(Lock::LowMemory),
+            DownCause::LowMemory => has_lock(Lock::LowMemory) && files.kind == NodeKind::Dqlite,
             DownCause::Stopped => has_lock(Lock::Stopped),
         })
     }

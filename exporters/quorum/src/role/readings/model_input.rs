@@ -12,6 +12,7 @@ use crate::config::Config;
 use crate::model::node_names::NodeNames;
 use crate::model::{Disk, Input, LocalNode, NodeKind, Peer, PeerAnswer, Reachability};
 use crate::source::dqlite::ProbeResult;
+use crate::source::etcd::members::EtcdMember;
 use crate::source::peer_exporters::{
     ApprovedStopReport, DiskReport, ExporterReport, LogSyncReport, PeerReport, VERSION,
 };
@@ -36,7 +37,11 @@ impl Readings {
             down_causes: self.down_causes(now, config),
             workers: self.known_workers(now),
             peers: probes.into_iter().flat_map(|reading| &reading.value).map(peer).collect(),
-            cluster_yaml: cluster_yaml.map(|file| file.members.clone()),
+            cluster_yaml: match local.kind() {
+                NodeKind::Etcd => Some(self.etcd.members.iter().map(EtcdMember::to_member).collect()),
+                NodeKind::Dqlite | NodeKind::Worker => cluster_yaml.map(|file| file.members.clone()),
+            },
+            etcd: probes.map(|reading| self.etcd_input(reading.taken)).unwrap_or_default(),
             disks,
             reachability: self
                 .current_reports(now, config)
@@ -59,10 +64,10 @@ impl Readings {
     }
 
     fn local_node(&self) -> LocalNode {
-        let Some(files) = self.files.as_ref().map(|reading| &reading.value) else { return LocalNode::default() };
         LocalNode {
-            address: files.info.as_ref().ok().map(|info| info.address.clone()),
-            locks: files.locks.as_ref().ok().cloned(),
+            address: self.own_address(),
+            locks: self.files.as_ref().and_then(|reading| reading.value.locks.as_ref().ok().cloned()),
+            has_only_etcd: self.etcd.is_without_microk8s,
         }
     }
 
@@ -142,8 +147,7 @@ impl Readings {
     /// Names do not expire: a node that is down keeps its name.
     fn node_names(&self, own_address: Option<&str>, config: &Config) -> NodeNames {
         let mut names = self.host_names.clone();
-        let host = self.files.as_ref().and_then(|reading| reading.value.host.as_ref().ok());
-        if let (Some(address), Some(host)) = (own_address, host) {
+        if let (Some(address), Some(host)) = (own_address, self.host()) {
             names.set(address, host);
         }
         for (address, name) in &config.nodes {
@@ -159,7 +163,7 @@ impl Readings {
         let probes = self.probes.as_ref().filter(|reading| reading.is_current(now, config.interval.get()));
         let results = probes.into_iter().flat_map(|reading| &reading.value);
         let is_valid = |result: &&ProbeResult| !fresh || result.outcome.is_err() || now.since(result.probed).is_zero();
-        let host = self.files.as_ref().and_then(|reading| reading.value.host.as_ref().ok().cloned());
+        let host = self.host().cloned();
         ExporterReport {
             version: VERSION,
             cluster: config.cluster.clone(),

@@ -1,8 +1,10 @@
 //! The role with a cluster of fake nodes and real TLS. Tests run the polls themselves instead of threads.
 
 mod discovery;
+mod etcd;
 mod failures;
 mod fake_cluster;
+mod fake_etcd;
 mod node_kinds;
 mod pages;
 mod safe_to_stop;
@@ -38,7 +40,7 @@ impl TestRole {
 
     /// A complete round of every poll. The members are probed last, so that the assessment has all other readings.
     fn run_all(&self, now: Timestamp) {
-        for source in [MICROK8S_POLL, SNAPD_POLL, RAFT_POLL, EXPORTERS_POLL, DQLITE_POLL] {
+        for source in [MICROK8S_POLL, SNAPD_POLL, RAFT_POLL, EXPORTERS_POLL, DQLITE_POLL, ETCD_POLL] {
             self.role.shared.on_demand.request(source);
             let _ = self.run(source, now);
         }

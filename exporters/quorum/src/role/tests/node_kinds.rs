@@ -112,7 +112,8 @@ fn without_the_addon_the_old_folder_is_no_lost_quorum() {
         assert!(!page.contains(family), "{page}");
     }
     assert!(!certificates(&role, at(20)).contains("cluster"));
-    assert_eq!(lost_sources(&role, at(20)), [""; 0]);
+    // This machine has no etcd to be read instead.
+    assert_eq!(lost_sources(&role, at(20)), ["etcd "]);
     assert_eq!(role.safe_to_stop("pi-1", at(20)).0, 503);
 }
 

@@ -97,6 +97,9 @@ fn pages_and_explanations_match_their_golden_files() {
 
 /// Families that none of these states can have, each with the reason.
 const NOT_SHOWN: &[&str] = &[
+    // The tests with etcd have these two.
+    "quorum_alarm",
+    "quorum_member_alarm",
     // The tests of node kinds have these two.
     "quorum_member_down_cause",
     "quorum_worker_info",

@@ -28,7 +28,7 @@ pub(super) struct Connection {
 }
 
 /// Connects to the first address that accepts. Each address has an equal share of the time.
-pub(super) async fn connect_first(addresses: &[SocketAddr], limit: Duration) -> Result<TcpStream, ProbeError> {
+pub(crate) async fn connect_first(addresses: &[SocketAddr], limit: Duration) -> Result<TcpStream, ProbeError> {
     let share = limit / u32::try_from(addresses.len()).unwrap_or(1).max(1);
     let mut last = ProbeError::timeout(Step::Connect);
     for address in addresses {
@@ -123,11 +123,11 @@ static LOOKUPS: gjallarhorn_client::Blocking = gjallarhorn_client::Blocking::new
 
 /// The lookup of one peer, if it has not finished yet.
 #[derive(Debug, Default)]
-pub(super) struct Lookup(Option<JoinHandle<io::Result<Vec<SocketAddr>>>>);
+pub(crate) struct Lookup(Option<JoinHandle<io::Result<Vec<SocketAddr>>>>);
 
 impl Lookup {
     /// The addresses of a peer; at least one.
-    pub(super) async fn resolve(
+    pub(crate) async fn resolve(
         &mut self,
         address: &str,
         resolver: &Resolver,

@@ -80,17 +80,17 @@ impl fmt::Display for ProbeError {
 impl std::error::Error for ProbeError {}
 
 impl ProbeError {
-    pub(super) fn new(kind: PeerFailure, step: Step, detail: impl Into<String>) -> ProbeError {
+    pub(crate) fn new(kind: PeerFailure, step: Step, detail: impl Into<String>) -> ProbeError {
         ProbeError { kind, step, detail: detail.into() }
     }
 
     /// A step took too long.
-    pub(super) fn timeout(step: Step) -> ProbeError {
+    pub(crate) fn timeout(step: Step) -> ProbeError {
         ProbeError::new(PeerFailure::Timeout, step, "no response in time")
     }
 
     /// An I/O error, which may contain a TLS error.
-    pub(super) fn io(step: Step, error: &io::Error) -> ProbeError {
+    pub(crate) fn io(step: Step, error: &io::Error) -> ProbeError {
         match error.get_ref().and_then(|inner| inner.downcast_ref::<rustls::Error>()) {
             Some(error) => ProbeError::new(tls_failure(error), step, error.to_string()),
             None => ProbeError::new(io_failure(error.kind()), step, error.to_string()),
