@@ -77,13 +77,18 @@ packages() {
 # Tests every state of a real dqlite cluster, and stops each node in each state. Writes the tables in benches/results/quorum.md.
 clusters() { # SUITE
   tests/rig/dqlite/build.sh "$1" &&
-    tests 'test(/^quorum::/)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM=all GJALLARHORN_QUORUM_RESULTS="$root/benches/results/quorum.md"
+    tests 'test(/^quorum::/) - test(etcd)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM=all GJALLARHORN_QUORUM_RESULTS="$root/benches/results/quorum.md"
 }
 
 # Random faults on real clusters: 500 steps, or RANDOM_STEPS. Stops each node that the exporter says can be stopped.
 random_faults() { # SUITE
   tests/rig/dqlite/build.sh "$1" &&
-    tests 'test(/^quorum::random/)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM_STEPS=$((${RANDOM_STEPS:-500} / 4)) GJALLARHORN_QUORUM_SEED="$(date +%Y%m%d)"
+    tests 'test(/^quorum::random::a_node/)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM_STEPS=$((${RANDOM_STEPS:-500} / 4)) GJALLARHORN_QUORUM_SEED="$(date +%Y%m%d)"
+}
+
+# The same on etcd, with 200 steps, and its other tests.
+etcd_clusters() {
+  tests 'test(/^quorum::.*etcd/)' GJALLARHORN_QUORUM_STEPS=50 GJALLARHORN_QUORUM_SEED="$(date +%Y%m%d)"
 }
 
 # Replaces the row of a step in the results, or adds it.
@@ -168,6 +173,7 @@ step "every state of a cluster, this machine's dqlite" clusters host
 step "every state of a cluster, Debian 13's dqlite" clusters trixie
 step "random faults on this machine's dqlite" random_faults host
 step "random faults on Debian 13's dqlite" random_faults trixie
+step "etcd, with random faults" etcd_clusters
 printf '%s\n' "${listed[@]}"
 echo "$passed passed, $failed failed, $((${#listed[@]} - passed - failed)) not run"
 [ $((passed > 0 && failed == 0)) = 1 ]

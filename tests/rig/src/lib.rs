@@ -14,7 +14,7 @@
 //! - [`chain`]: exporter, Prometheus, Alertmanager and router, connected as in production.
 //! - [`guest`]: a virtual machine with a real OpenZFS.
 //! - [`pi`]: an emulated Raspberry Pi with a fake firmware.
-//! - [`dqlite`]: real dqlite clusters, with a network namespace for each node.
+//! - [`dqlite`]: real dqlite clusters, with a network namespace for each node. [`etcd`]: the same for etcd.
 //! - [`ups`]: a UPS for the server of Network UPS Tools.
 //! - [`rclone`]: real S3 and restic REST servers for backups. [`minio`]: an S3 server with users and policies.
 //! - [`kubernetes`]: a real API server of Kubernetes. [`velero`]: a Velero that backs it up.
@@ -24,6 +24,7 @@ pub mod chain;
 pub mod dice;
 pub mod discord;
 pub mod dqlite;
+pub mod etcd;
 pub mod guest;
 pub mod home_network;
 pub mod http;

@@ -14,7 +14,7 @@
 mod client;
 mod exporter;
 mod layout;
-mod network;
+pub(crate) mod network;
 mod node;
 
 pub use client::{Answer, Member, Role};

@@ -10,7 +10,7 @@ use crate::namespaces::Namespaces;
 
 /// Both bridges. Programs in its namespaces are connected to the first one.
 #[derive(Debug)]
-pub(super) struct Network {
+pub(crate) struct Network {
     namespaces: Namespaces,
 }
 
@@ -21,13 +21,13 @@ const PREFIX: &str = "10.77.0";
 const HUB: u8 = 254;
 
 /// The IP address of a host.
-pub(super) fn address(number: u8) -> String {
+pub(crate) fn address(number: u8) -> String {
     format!("{PREFIX}.{number}")
 }
 
 impl Network {
     /// Creates both bridges without links.
-    pub(super) fn new() -> Result<Self> {
+    pub(crate) fn new() -> Result<Self> {
         let namespaces = Namespaces::new("network")?;
         let hub = address(HUB);
         namespaces.shell(&format!(
@@ -38,12 +38,12 @@ impl Network {
     }
 
     /// The namespaces for clients. They reach every host that is connected to the first bridge.
-    pub(super) fn namespaces(&self) -> &Namespaces {
+    pub(crate) fn namespaces(&self) -> &Namespaces {
         &self.namespaces
     }
 
     /// Creates the link and the address of a host.
-    pub(super) fn add_host(&self, number: u8, host: &Namespaces) -> Result<()> {
+    pub(crate) fn add_host(&self, number: u8, host: &Namespaces) -> Result<()> {
         let pid = host.pid();
         self.namespaces.shell(&format!(
             "ip link add link{number} type veth peer name eth0 netns {pid} && ip link set link{number} master main up"
@@ -53,28 +53,28 @@ impl Network {
     }
 
     /// Disconnects a host.
-    pub(super) fn disconnect(&self, number: u8) -> Result<()> {
+    pub(crate) fn disconnect(&self, number: u8) -> Result<()> {
         self.namespaces.shell(&format!("ip link set link{number} down")).map(drop)
     }
 
     /// Connects a host to the first bridge again.
-    pub(super) fn connect(&self, number: u8) -> Result<()> {
+    pub(crate) fn connect(&self, number: u8) -> Result<()> {
         self.namespaces.shell(&format!("ip link set link{number} master main up")).map(drop)
     }
 
     /// Moves a host to the second bridge.
-    pub(super) fn move_to_partition(&self, number: u8) -> Result<()> {
+    pub(crate) fn move_to_partition(&self, number: u8) -> Result<()> {
         self.namespaces.shell(&format!("ip link set link{number} master partition up")).map(drop)
     }
 }
 
 /// Drops all packets from a host to host `to`: their MAC address does not exist.
-pub(super) fn block(host: &Namespaces, to: u8) -> Result<()> {
+pub(crate) fn block(host: &Namespaces, to: u8) -> Result<()> {
     let to = address(to);
     host.shell(&format!("ip neigh replace {to} lladdr 02:00:00:00:00:99 dev eth0 nud permanent")).map(drop)
 }
 
 /// Ends a block.
-pub(super) fn unblock(host: &Namespaces, to: u8) -> Result<()> {
+pub(crate) fn unblock(host: &Namespaces, to: u8) -> Result<()> {
     host.shell(&format!("ip neigh del {} dev eth0", address(to))).map(drop)
 }

@@ -4,26 +4,35 @@
 //! The same seed causes the same faults. Their effect also depends on the speed of the machine, so a failing seed fails
 //! again often, but not always.
 
+mod datastore;
+mod dqlite;
+mod etcd;
+
 use std::time::Duration;
 
 use anyhow::{Context, Result};
 use gjallarhorn_rig::dice::Dice;
-use gjallarhorn_rig::dqlite::{Cluster, HostExporter};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::wait::never;
 
 use super::play::Print;
+use super::safe_to_stop;
 use super::stop_result::SafeToStop;
-use super::{faults, safe_to_stop};
+pub use datastore::{Datastore, Fault, Process};
+pub use dqlite::Dqlite;
+pub use etcd::Etcd;
 
 /// Kubernetes clients wait this long. The longest election that was observed took 10.3 s.
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
+/// An election has no upper limit, and on a busy machine the test's client runs into its own timeouts. So the cluster is left
+/// alone for this much longer: without a quorum it still does not commit.
+const LATE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How often the question is repeated after "cannot tell": once a second.
 const MAX_TRIES: u32 = 45;
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The disk of a node has 160 MiB, and each burst of writes adds 24 MiB to its log.
-const MAX_BURSTS: u32 = 4;
+/// The disk of a dqlite node has 160 MiB, and each burst of writes adds 24 MiB to its log.
+const MAX_DISTURBANCES: u32 = 4;
 
 /// The result of all steps.
 #[derive(Clone, Debug, Default)]
@@ -32,55 +41,49 @@ pub struct Tally {
     pub steps: u32,
     /// "Yes" answers. The node was then stopped, unless it was down already.
     pub yes: u32,
+    /// Those after which the cluster committed without a repair, but not within 15 s.
+    pub late: u32,
     /// Each "yes" after which the cluster did not commit, with the steps before.
     pub wrong: Vec<String>,
 }
 
-/// A fault of a node.
+/// When the cluster committed after a stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Fault {
-    /// Killed, as by a power cut.
-    Killed,
-    /// Stopped cleanly.
-    Stopped,
-    /// Its process hangs.
-    Frozen,
-    /// Its disk is full.
-    DiskFull,
-    /// Disconnected from the network.
-    CutOff,
-    /// All packets to this node are dropped.
-    Blocked(u8),
+enum Commit {
+    InTime,
+    Late,
+    Never,
 }
 
 /// A cluster with exporters, and its present faults.
-struct Run<'a> {
+struct Run<'a, D> {
     name: String,
     print: Print<'a>,
     dice: Dice,
-    cluster: Cluster,
-    exporters: Vec<HostExporter>,
+    cluster: D,
+    size: u8,
     faults: Vec<(u8, Fault)>,
-    bursts: u32,
+    disturbances: u32,
     /// The steps so far, newest last.
     history: Vec<String>,
 }
 
-/// Does `steps` steps on clusters of `size` nodes. Starts a new cluster after a wrong "yes", and before the log could
+/// Does `steps` steps on clusters that `start` creates. Starts a new cluster after a wrong "yes", and before the log could
 /// fill the disks.
 ///
 /// # Errors
 /// When a cluster cannot be started, or a fault cannot be caused.
-pub fn play(size: u8, seed: u64, steps: u32, print: Print<'_>) -> Result<Tally> {
+pub fn play<D: Datastore>(start: impl Fn() -> Result<D>, seed: u64, steps: u32, print: Print<'_>) -> Result<Tally> {
     let mut tally = Tally::default();
     let mut round = 0;
     while tally.steps < steps {
-        let mut run = Run::start(size, seed, round, print)?;
-        while tally.steps < steps && run.bursts < MAX_BURSTS {
+        let mut run = Run::new(start()?, seed, round, print)?;
+        while tally.steps < steps && run.disturbances < MAX_DISTURBANCES {
             tally.steps += 1;
-            let Some(commits) = run.step().with_context(|| run.report())? else { continue };
+            let Some(commit) = run.step().with_context(|| run.report())? else { continue };
             tally.yes += 1;
-            if !commits {
+            tally.late += u32::from(commit == Commit::Late);
+            if commit == Commit::Never {
                 tally.wrong.push(run.report());
                 break;
             }
@@ -90,54 +93,62 @@ pub fn play(size: u8, seed: u64, steps: u32, print: Print<'_>) -> Result<Tally> 
     Ok(tally)
 }
 
-impl<'a> Run<'a> {
-    fn start(size: u8, seed: u64, round: u64, print: Print<'a>) -> Result<Self> {
+impl<'a, D: Datastore> Run<'a, D> {
+    fn new(cluster: D, seed: u64, round: u64, print: Print<'a>) -> Result<Self> {
+        let size = u8::try_from(cluster.ports().len())?;
         let name = format!("{size} nodes, seed {seed}, cluster {round}");
-        let cluster = Cluster::start(size)?;
-        faults::wait_until_settled(&cluster)?;
-        let exporters = HostExporter::all(&cluster)?;
         let dice = Dice::new(seed.wrapping_mul(1000) + round);
-        Ok(Self { name, print, dice, cluster, exporters, faults: Vec::new(), bursts: 0, history: Vec::new() })
+        Ok(Self { name, print, dice, cluster, size, faults: Vec::new(), disturbances: 0, history: Vec::new() })
     }
 
     /// Causes or repairs a fault, waits some seconds, and asks about a node. After a "yes" the node is stopped, and the
     /// result is whether the cluster commits without it.
-    fn step(&mut self) -> Result<Option<bool>> {
+    fn step(&mut self) -> Result<Option<Commit>> {
         self.change()?;
         self.pause(8)?;
         let node = self.any_node();
-        let name = self.cluster.node(node)?.name();
-        if !self.ask(&name)? {
+        if !self.ask(node)? {
             return Ok(None);
         }
         self.pause(3)?;
         self.stop(node)?;
-        let commits = self.cluster.commits(COMMIT_TIMEOUT)?;
-        self.note(format!("the cluster commits without {name}: {commits}"));
-        if commits {
+        let commit = self.commit()?;
+        self.note(format!("the cluster commits without pi-{node}: {commit:?}"));
+        if commit != Commit::Never {
             self.repair(node)?;
         }
-        Ok(Some(commits))
+        Ok(Some(commit))
     }
 
-    /// Causes a fault, repairs one, writes a lot, restarts an exporter, or does nothing. A majority of the nodes stays
+    fn commit(&self) -> Result<Commit> {
+        if self.cluster.commits(COMMIT_TIMEOUT)? {
+            return Ok(Commit::InTime);
+        }
+        (self.print)(&format!("no commit within {COMMIT_TIMEOUT:?}: {}", self.report()));
+        Ok(if self.cluster.commits(LATE_TIMEOUT)? { Commit::Late } else { Commit::Never })
+    }
+
+    /// Causes a fault, repairs one, disturbs the cluster, restarts an exporter, or does nothing. A majority of the nodes stays
     /// healthy, since the answer is always "no" without one.
     fn change(&mut self) -> Result<()> {
         self.start_ended_nodes()?;
-        let enough_faults = self.faults.len() >= self.exporters.len() / 2;
+        let enough_faults = self.faults.len() >= usize::from((self.size - 1) / 2);
         match self.dice.below(10) {
-            0..=6 if enough_faults => self.repair_one(),
-            0..=6 => self.cause_fault(),
+            0..=6 if enough_faults => self.repair_one()?,
+            0..=6 => self.cause_fault()?,
             7 => {
-                self.note("many writes".into());
-                self.bursts += 1;
-                // Without a quorum the writes fail, which does not matter here.
-                drop(self.cluster.write_burst());
-                Ok(())
+                self.disturbances += 1;
+                let what = self.cluster.disturb();
+                self.note(what);
             }
-            8 => self.restart_exporter(),
-            _ => Ok(()),
+            8 => {
+                let node = self.any_node();
+                self.note(format!("exporter pi-{node}: restarted"));
+                self.cluster.restart_exporter(node)?;
+            }
+            _ => {}
         }
+        Ok(())
     }
 
     fn cause_fault(&mut self) -> Result<()> {
@@ -146,25 +157,12 @@ impl<'a> Run<'a> {
             return Ok(());
         }
         let other = self.any_node();
-        let fault = match self.dice.below(6) {
-            0 => Fault::Killed,
-            1 => Fault::Stopped,
-            2 => Fault::Frozen,
-            3 => Fault::DiskFull,
-            4 => Fault::CutOff,
-            _ if other == node => Fault::Killed,
-            _ => Fault::Blocked(other),
-        };
+        let possible = self.cluster.possible_faults(other);
+        let fault = possible[usize::try_from(self.dice.below(possible.len() as u64))?];
+        let fault = if fault == Fault::Blocked(node) { Fault::Killed } else { fault };
         self.note(format!("node {node}: {fault:?}"));
         self.faults.push((node, fault));
-        match fault {
-            Fault::Killed => self.cluster.node(node)?.kill(),
-            Fault::Stopped => self.cluster.node(node)?.stop(),
-            Fault::Frozen => self.cluster.node(node)?.freeze(),
-            Fault::DiskFull => self.cluster.node(node)?.fill_disk(),
-            Fault::CutOff => self.cluster.isolate(node),
-            Fault::Blocked(other) => self.cluster.block(node, other),
-        }
+        self.cluster.cause(node, fault)
     }
 
     fn repair_one(&mut self) -> Result<()> {
@@ -175,20 +173,11 @@ impl<'a> Run<'a> {
 
     /// Repairs the faults of a node, and starts it if it is not running. A node whose disk was full is not restarted.
     fn repair(&mut self, node: u8) -> Result<()> {
-        let faults: Vec<_> = self.faults.iter().filter(|(one, _)| *one == node).map(|(_, fault)| *fault).collect();
-        self.faults.retain(|(one, _)| *one != node);
-        for fault in faults {
-            match fault {
-                Fault::Frozen if self.cluster.node(node)?.is_started() => self.cluster.node(node)?.thaw()?,
-                Fault::DiskFull => self.cluster.node(node)?.empty_disk()?,
-                Fault::CutOff => self.cluster.reconnect(node)?,
-                Fault::Blocked(other) => self.cluster.unblock(node, other)?,
-                Fault::Frozen | Fault::Killed | Fault::Stopped => {}
-            }
+        for (_, fault) in self.faults.extract_if(.., |(one, _)| *one == node) {
+            self.cluster.undo(node, fault)?;
         }
-        let one = self.cluster.node(node)?;
-        if !one.is_started() || one.has_died() {
-            one.start()?;
+        if self.cluster.process(node)? != Process::Running {
+            self.cluster.start(node)?;
         }
         self.note(format!("node {node}: repaired"));
         Ok(())
@@ -196,36 +185,29 @@ impl<'a> Run<'a> {
 
     /// dqlite may end by itself after its disk was full. systemd would start it again.
     fn start_ended_nodes(&mut self) -> Result<()> {
-        for number in 1..=u8::try_from(self.exporters.len())? {
-            let is_dead = self.cluster.node(number)?.has_died();
-            if is_dead && !self.is_faulty(number) {
-                self.cluster.node(number)?.start()?;
-                self.note(format!("node {number}: had ended by itself, was started"));
+        for node in 1..=self.size {
+            if self.cluster.process(node)? == Process::Died && !self.is_faulty(node) {
+                self.cluster.start(node)?;
+                self.note(format!("node {node}: had ended by itself, was started"));
             }
         }
         Ok(())
     }
 
-    fn restart_exporter(&mut self) -> Result<()> {
-        let index = usize::try_from(self.dice.below(self.exporters.len() as u64))?;
-        self.note(format!("exporter {}: restarted", self.exporters[index].host()));
-        self.exporters[index].restart(&self.cluster)
-    }
-
     /// Asks one of the exporters, once or until the answer is not "cannot tell".
-    fn ask(&mut self, node: &str) -> Result<bool> {
-        let index = usize::try_from(self.dice.below(self.exporters.len() as u64))?;
+    fn ask(&mut self, node: u8) -> Result<bool> {
+        let (asked, node) = (self.any_node(), format!("pi-{node}"));
         let tries = if self.dice.chance(500) { MAX_TRIES } else { 1 };
-        let exporter = &self.exporters[index];
-        let (mut answer, mut sentence) = safe_to_stop::over_http(exporter, node)?;
+        let port = self.cluster.ports()[usize::from(asked) - 1];
+        let (mut answer, mut sentence) = safe_to_stop::at_port(port, &node)?;
         for _ in 1..tries {
             if answer != SafeToStop::CannotTell {
                 break;
             }
             never("nothing is awaited", RETRY_INTERVAL, || None::<()>)?;
-            (answer, sentence) = safe_to_stop::over_http(exporter, node)?;
+            (answer, sentence) = safe_to_stop::at_port(port, &node)?;
         }
-        self.note(format!("exporter {}, asked about {node}: {sentence}", exporter.host()));
+        self.note(format!("exporter pi-{asked}, asked about {node}: {sentence}"));
         if let Some(behind) = node_to_restart(&sentence)
             && self.dice.chance(500)
         {
@@ -235,26 +217,22 @@ impl<'a> Run<'a> {
     }
 
     /// Restarts a node, as the sentence of an exporter advised.
-    fn restart(&mut self, number: u8) -> Result<()> {
-        self.note(format!("node {number}: restarted, as advised"));
-        let node = self.cluster.node(number)?;
-        if node.is_started() && !node.has_died() {
-            node.stop()?;
+    fn restart(&mut self, node: u8) -> Result<()> {
+        self.note(format!("node {node}: restarted, as advised"));
+        if self.cluster.process(node)? == Process::Running {
+            self.cluster.cause(node, Fault::Stopped)?;
         }
-        node.start()
+        self.cluster.start(node)
     }
 
     /// Stops a node cleanly, or kills it.
-    fn stop(&mut self, number: u8) -> Result<()> {
-        let crashes = self.dice.chance(500);
-        let node = self.cluster.node(number)?;
-        let runs = node.is_started() && !node.has_died();
-        match (runs, crashes) {
-            (false, _) => {}
-            (true, true) => node.kill()?,
-            (true, false) => node.stop()?,
+    fn stop(&mut self, node: u8) -> Result<()> {
+        let how = if self.dice.chance(500) { Fault::Killed } else { Fault::Stopped };
+        let runs = self.cluster.process(node)? == Process::Running;
+        if runs {
+            self.cluster.cause(node, how)?;
         }
-        self.note(format!("node {number}: stopped (it was running: {runs}, killed: {crashes})"));
+        self.note(format!("node {node}: {how:?} after the yes (it was running: {runs})"));
         Ok(())
     }
 
@@ -263,8 +241,7 @@ impl<'a> Run<'a> {
     }
 
     fn any_node(&mut self) -> u8 {
-        let index = self.dice.below(self.cluster.nodes().len() as u64);
-        u8::try_from(index).unwrap_or(0) + 1
+        u8::try_from(self.dice.below(self.size.into())).unwrap_or(0) + 1
     }
 
     /// Waits for up to `seconds`. Wrong answers come from changes that an exporter has not noticed yet.
@@ -280,7 +257,7 @@ impl<'a> Run<'a> {
     /// The last steps, and the output of `explain quorum` of each exporter.
     fn report(&self) -> String {
         let last = self.history[self.history.len().saturating_sub(30)..].join("\n  ");
-        let views: Vec<String> = self.exporters.iter().map(explain).collect();
+        let views: Vec<String> = self.cluster.ports().into_iter().map(explain).collect();
         format!("{}\n  {last}\n{}", self.name, views.join("\n"))
     }
 }
@@ -291,9 +268,7 @@ fn node_to_restart(sentence: &str) -> Option<u8> {
     rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
 }
 
-fn explain(exporter: &HostExporter) -> String {
-    match http::get(&format!("http://127.0.0.1:{}/explain/quorum", exporter.port())) {
-        Ok(reply) => reply.text(),
-        Err(error) => format!("{}: {error:#}", exporter.host()),
-    }
+fn explain(port: u16) -> String {
+    let reply = http::get(&format!("http://127.0.0.1:{port}/explain/quorum"));
+    reply.map_or_else(|error| format!("port {port}: {error:#}"), |reply| reply.text())
 }

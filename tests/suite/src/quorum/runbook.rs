@@ -1,5 +1,9 @@
 //! The numbered steps of a runbook, for a test that does exactly what the page says.
 
+use anyhow::Result;
+
+use crate::tree;
+
 /// A step in the section "Do".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
@@ -32,6 +36,16 @@ pub fn steps(page: &str) -> Vec<Step> {
     }
     steps.iter_mut().for_each(|step| step.text = step.text.trim().to_owned());
     steps
+}
+
+/// The commands that end the alarm NOSPACE of etcd. As in a terminal, the next one runs even if one fails.
+///
+/// # Errors
+/// When the runbook cannot be read.
+pub fn end_nospace() -> Result<String> {
+    let page = tree::read(&gjallarhorn_rig::place::checkout().join("rules/runbooks/EtcdAlarm.md"))?;
+    let commands: String = steps(&page).into_iter().map(|step| step.commands).collect();
+    Ok(format!("set +e\n{commands}etcdctl put check 1 && ! etcdctl alarm list | grep NOSPACE"))
 }
 
 fn numbered(line: &str) -> Option<(u32, &str)> {

@@ -76,7 +76,15 @@ fn parse((code, output): (i32, String)) -> Result<(SafeToStop, String)> {
 /// # Errors
 /// When there is no answer, or the HTTP status does not match it.
 pub fn over_http(exporter: &HostExporter, node: &str) -> Result<(SafeToStop, String)> {
-    let reply = http::get(&format!("http://127.0.0.1:{}/v1/safe-to-stop?node={node}", exporter.port()))?;
+    at_port(exporter.port(), node)
+}
+
+/// The same of the exporter at a port of this machine.
+///
+/// # Errors
+/// Those of [`over_http`].
+pub fn at_port(port: u16, node: &str) -> Result<(SafeToStop, String)> {
+    let reply = http::get(&format!("http://127.0.0.1:{port}/v1/safe-to-stop?node={node}"))?;
     let body: serde_json::Value = serde_json::from_slice(&reply.body).with_context(|| reply.text())?;
     let code = body["exit_code"].as_i64().context("no exit code")?;
     let answer = SafeToStop::from_exit_code(code).with_context(|| format!("exit code {code}"))?;

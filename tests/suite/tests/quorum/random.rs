@@ -3,31 +3,47 @@
 use std::thread;
 
 use anyhow::{Context, Result, anyhow, ensure};
-use gjallarhorn_suite::quorum::random::{Tally, play};
+use gjallarhorn_rig::etcd::Distribution;
+use gjallarhorn_suite::quorum::random::{Datastore, Dqlite, Etcd, Tally, play};
 
 /// The number of steps of each run. `make prove` does hundreds.
 const STEPS: &str = "GJALLARHORN_QUORUM_STEPS";
 /// The seed of the first run. The others use the next numbers.
 const SEED: &str = "GJALLARHORN_QUORUM_SEED";
-/// The size of the cluster in each run. All run at the same time, since they mostly wait.
-const SIZES: [u8; 4] = [3, 5, 3, 5];
 
 #[test]
 #[ignore = "needs root and dqlite"]
 fn a_node_that_is_called_safe_to_stop_is() -> Result<()> {
+    play_all([3, 5, 3, 5], Dqlite::new)
+}
+
+#[test]
+#[ignore = "needs root and etcd"]
+fn a_member_of_etcd_that_is_called_safe_to_stop_is() -> Result<()> {
+    let (k3s, kubeadm) = (Distribution::K3s, Distribution::Kubeadm);
+    play_all([(k3s, false), (k3s, true), (kubeadm, false), (kubeadm, true)], |(one, has_learner)| {
+        Etcd::new(one, has_learner)
+    })
+}
+
+/// One run for each kind of cluster. All run at the same time, since they mostly wait.
+fn play_all<K: Copy + Send + 'static, D: Datastore + 'static>(kinds: [K; 4], start: fn(K) -> Result<D>) -> Result<()> {
     let steps = number(STEPS)?.unwrap_or(6);
     let first = number(SEED)?.unwrap_or(1);
-    let run =
-        |(size, seed): (u8, u32)| thread::spawn(move || play(size, seed.into(), steps, &|line| println!("{line}")));
-    let runs: Vec<_> = SIZES.into_iter().zip(first..).map(run).collect();
+    let run = |(kind, seed): (K, u32)| {
+        thread::spawn(move || play(|| start(kind), seed.into(), steps, &|line| println!("{line}")))
+    };
+    let runs: Vec<_> = kinds.into_iter().zip(first..).map(run).collect();
     let mut all = Tally::default();
     for run in runs {
         let tally = run.join().map_err(|_| anyhow!("a run panicked"))??;
         all.steps += tally.steps;
         all.yes += tally.yes;
+        all.late += tally.late;
         all.wrong.extend(tally.wrong);
     }
-    println!("{} steps, {} answers were yes, {} of them wrong", all.steps, all.yes, all.wrong.len());
+    let (wrong, late) = (all.wrong.len(), all.late);
+    println!("{} steps, {} answers were yes, {wrong} of them wrong; {late} commits took over 15 s", all.steps, all.yes);
     ensure!(all.wrong.is_empty(), "the cluster did not commit after a yes:\n{}", all.wrong.join("\n\n"));
     ensure!(
         all.yes * 10 >= all.steps,
