@@ -20,6 +20,8 @@ pub struct Config {
     pub removable: Vec<String>,
     /// What people call the bays, by the name of the slot in `/dev/disk/by-path` or by the serial number of the disk.
     pub bays: Bays,
+    /// Datasets whose reads and writes are counted, with all datasets below them.
+    pub dataset_io: Vec<String>,
     /// How often the status of a pool is read while it is healthy and no scan is running.
     pub interval: Span<1, 3600>,
     /// How long it may take to read the status of all pools.
@@ -35,6 +37,7 @@ impl Default for Config {
             forget: Vec::new(),
             removable: Vec::new(),
             bays: Bays::default(),
+            dataset_io: Vec::new(),
             interval: Span::seconds(120),
             deadline: Span::seconds(10),
             stale_after: Span::seconds(360),

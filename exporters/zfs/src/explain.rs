@@ -1,5 +1,9 @@
 //! The text of `explain zfs`: the state of every pool, from which source and how old it is, and what is missing.
 
+mod disks;
+mod forecast;
+
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::time::Duration;
 
@@ -10,6 +14,8 @@ use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
 use gjallarhorn_zfs::parse::model::{Condition, Copying, Pool, ScanResult, Vdev};
 use gjallarhorn_zfs::parse::redundancy;
 use gjallarhorn_zfs::parse::repair::Step;
+
+pub(crate) use forecast::Forecast;
 
 use crate::history::PoolHistory;
 use crate::role::{KSTAT, POOL_STATS, Report, Zfs};
@@ -35,16 +41,29 @@ pub(crate) fn text(zfs: &Zfs, now: Timestamp) -> String {
         let _ = writeln!(out, "\nPool {removed} was exported or destroyed {age}.");
     }
     let rows = zfs.results.health(now);
+    let temperatures = BTreeMap::new();
     for name in &pools {
         let _ = writeln!(out, "\nPool {name}");
         live(zfs, name, now, &mut out);
         report_row(zfs, name, &rows, now, &mut out);
         if let Some(report) = zfs.last_report(name) {
-            reported(&report, &mut out);
+            reported(&report, now, &mut out);
+            disks::write(&report, &temperatures, &mut out);
         }
         remembered(history.pool(name), now, &mut out);
     }
+    unused_bays(zfs, &pools, &mut out);
     out
+}
+
+/// Writes the keys of `bays` that may be mistyped.
+fn unused_bays(zfs: &Zfs, pools: &[String], out: &mut String) {
+    let Some(reports) = pools.iter().map(|pool| zfs.last_report(pool)).collect::<Option<Vec<_>>>() else { return };
+    let disks: Vec<_> = reports.iter().flat_map(|report| &report.disks).map(|disk| &disk.identity).collect();
+    let unused = zfs.config.bays.unused(&disks);
+    if !unused.is_empty() {
+        let _ = writeln!(out, "\nThese keys of `zfs: bays:` fit no disk of a pool: {}.", listed(unused.into_iter()));
+    }
 }
 
 /// Writes the version of the module and the names of its pools. Returns the names.
@@ -127,7 +146,7 @@ fn live(zfs: &Zfs, name: &str, now: Timestamp, out: &mut String) {
 }
 
 /// Writes the last pool status.
-fn reported(report: &Report, out: &mut String) {
+fn reported(report: &Report, now: Timestamp, out: &mut String) {
     let pool = &report.pool;
     let conditions = evaluate(pool, Surroundings::default());
     let holding = Condition::ALL.iter().filter(|one| conditions.get(**one) == Some(true));
@@ -151,6 +170,9 @@ fn reported(report: &Report, out: &mut String) {
             bytes(size),
             left.unwrap_or_default()
         );
+    }
+    if pool.writable.is_some() {
+        let _ = writeln!(out, "  forecast    {}", report.forecast.words(now));
     }
     for vdev in redundancy::damaged(pool) {
         let state = vdev.state().map_or("unknown", |state| state.word());

@@ -11,9 +11,9 @@ use gjallarhorn_service::{Failure, Timestamp, child, lock};
 use gjallarhorn_zfs::source::kernel::{self, Kernel};
 use gjallarhorn_zfs::source::machine::Machine;
 
-use crate::explain;
 use crate::polls::Poller;
 use crate::role::{KSTAT, POOL_STATS, Zfs};
+use crate::{arc, explain};
 
 pub use crate::config::Config;
 pub use crate::families::TABLE;
@@ -76,6 +76,7 @@ impl Role for Zfs {
                 // A round ends within its deadline by itself. This one is only reached if that fails.
                 .deadline(self.config.deadline.get() * 2)
                 .stale_after(self.config.stale_after.get())
+                .also_reads(arc::COUNTERS, self.config.interval.get())
                 .nudged_by(&self.nudge)
                 .paced_by(&self.pace),
         ]

@@ -7,10 +7,13 @@
 //! `gjallarhorn_source_last_success_timestamp_seconds{role="zfs",source="pool_stats"}`.
 
 use gjallarhorn_metrics::families;
+use gjallarhorn_zfs::parse::activity::PassState;
 use gjallarhorn_zfs::parse::model::{
     Aux, Class, Condition, PoolState, ScanFunction, ScanResult, SpareState, VdevState,
 };
 use gjallarhorn_zfs::parse::repair::Step;
+
+use crate::arc;
 
 /// The kinds of errors that a device counts.
 pub const ERROR_TYPES: &[&str] = &["read", "write", "checksum", "dio_verify", "initialize", "trim"];
@@ -131,7 +134,8 @@ families! {
     pub VDEV_DAMAGED = gauge "zfs_vdev_damaged" None [pool, vdev, disk, state: VdevState::WORDS];
     /// Errors of a vdev since it was imported or cleared.
     pub VDEV_ERRORS = counter "zfs_vdev_errors_total" None [pool, vdev, type: ERROR_TYPES];
-    /// Reads and writes that took longer than `zio_slow_io_ms` (30 s) since import or clear.
+    /// Reads and writes that took longer than `zio_slow_io_ms` (30 s) since import or clear. OpenZFS 2.4 also counts each
+    /// time that it lets a slow disk of a raidz sit out.
     pub VDEV_SLOW_IOS = counter "zfs_vdev_slow_ios_total" None [pool, vdev];
     /// How many more disks of this top-level vdev can fail before data is lost; -1 if data is already unavailable.
     pub VDEV_REDUNDANCY_REMAINING = gauge "zfs_vdev_redundancy_remaining" None [pool, vdev];
@@ -151,4 +155,61 @@ families! {
     /// The order in which the disks of a pool need attention, from 1; the weakest vdev comes first. `step` says what to do.
     pub DISK_REPAIR_ORDER = gauge "zfs_disk_repair_order" None
         [pool, vdev, step: Step::WORDS, state: VdevState::WORDS];
+
+    /// Bytes that a disk has read, written or trimmed since the import. `trim` only for a disk that supports it.
+    pub VDEV_IO_BYTES = counter "zfs_vdev_io_bytes_total" Bytes [pool, vdev, op: &["read", "write", "trim"]];
+    /// Time that a disk took for each successful read and write since the import: `disk_wait` of `zpool iostat -l`. The sum is an
+    /// estimate from buckets that double in size.
+    pub VDEV_IO_DURATION = histogram "zfs_vdev_io_duration_seconds" Seconds [pool, vdev, op: &["read", "write"]];
+    /// How many times longer a disk took in the last five minutes than the median of the disks of its kind in its vdev. No sample
+    /// for an idle disk, one without such neighbours, or during a resilver or trim.
+    pub VDEV_SLOWDOWN_RATIO = gauge "zfs_vdev_slowdown_ratio" Ratio [pool, vdev];
+    /// When the last `zpool trim` of a disk got its state; no sample if there was none. `autotrim` does not count.
+    pub VDEV_TRIM = gauge "zfs_vdev_trim_timestamp_seconds" Seconds [pool, vdev, state: PassState::WORDS];
+    /// Progress of an active or suspended `zpool trim`.
+    pub VDEV_TRIM_PROGRESS_RATIO = gauge "zfs_vdev_trim_progress_ratio" Ratio [pool, vdev];
+    /// When the last `zpool initialize` of a disk got its state; no sample if there was none.
+    pub VDEV_INITIALIZE = gauge "zfs_vdev_initialize_timestamp_seconds" Seconds [pool, vdev, state: PassState::WORDS];
+    /// Progress of an active or suspended `zpool initialize`.
+    pub VDEV_INITIALIZE_PROGRESS_RATIO = gauge "zfs_vdev_initialize_progress_ratio" Ratio [pool, vdev];
+
+    /// Entries of the dedup table; no sample if it has none.
+    pub DEDUP_ENTRIES = gauge "zfs_pool_dedup_table_entries" None [pool];
+    /// Size of the dedup table on disk.
+    pub DEDUP_DISK_BYTES = gauge "zfs_pool_dedup_table_disk_bytes" Bytes [pool];
+    /// Memory that the whole dedup table needs.
+    pub DEDUP_MEMORY_BYTES = gauge "zfs_pool_dedup_table_memory_bytes" Bytes [pool];
+    /// How many times more space the deduplicated blocks would take without dedup, from 1 up: DEDUP in `zpool list`.
+    pub DEDUP_RATIO = gauge "zfs_pool_dedup_ratio" Ratio [pool];
+
+    /// Memory that the ARC, the cache of all pools, uses.
+    pub ARC_SIZE_BYTES = gauge "zfs_arc_size_bytes" Bytes [];
+    /// The size to which the ARC is growing or shrinking.
+    pub ARC_TARGET_BYTES = gauge "zfs_arc_target_bytes" Bytes [];
+    /// The lower limit of that size.
+    pub ARC_MIN_BYTES = gauge "zfs_arc_min_bytes" Bytes [];
+    /// The upper limit of that size.
+    pub ARC_MAX_BYTES = gauge "zfs_arc_max_bytes" Bytes [];
+    /// Reads that the ARC answered from memory.
+    pub ARC_HITS = counter "zfs_arc_hits_total" None [request: arc::REQUESTS];
+    /// Reads for which the ARC had to ask a disk.
+    pub ARC_MISSES = counter "zfs_arc_misses_total" None [request: arc::REQUESTS];
+    /// Writes that were held back because memory was low.
+    pub ARC_MEMORY_THROTTLES = counter "zfs_arc_memory_throttles_total" None [];
+    /// Space in use on all cache devices; no sample while they hold nothing.
+    pub L2ARC_SIZE_BYTES = gauge "zfs_l2arc_size_bytes" Bytes [];
+    /// Misses of the ARC that a cache device answered.
+    pub L2ARC_HITS = counter "zfs_l2arc_hits_total" None [];
+    /// Misses of the ARC that no cache device had.
+    pub L2ARC_MISSES = counter "zfs_l2arc_misses_total" None [];
+    /// Commits of the ZIL in all pools: synchronous writes and calls of `fsync`.
+    pub ZIL_COMMITS = counter "zfs_zil_commits_total" None [];
+    /// Bytes that the ZIL has written, to log devices or to others.
+    pub ZIL_WRITTEN_BYTES = counter "zfs_zil_written_bytes_total" Bytes [class: &["normal", "log"]];
+    /// Writes that ZFS has slowed down because the disks did not keep up.
+    pub WRITE_DELAYS = counter "zfs_write_delays_total" None [];
+    /// Reads and writes of programs since the dataset was mounted, also those that the ARC answered. Only for `dataset-io`.
+    pub DATASET_IO_OPERATIONS = counter "zfs_dataset_io_operations_total" None [pool, dataset, op: &["read", "write"]];
+    /// The bytes of these reads and writes.
+    pub DATASET_IO_BYTES = counter "zfs_dataset_io_bytes_total" Bytes [pool, dataset, op: &["read", "write"]];
 }

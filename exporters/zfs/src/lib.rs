@@ -10,12 +10,14 @@
 //!
 //! The crate `gjallarhorn-zfs` reads and parses the data. Alerts and their texts are in `rules/`.
 
+mod arc;
 pub mod config;
 pub mod disks;
 mod explain;
 pub mod exporter;
 pub mod families;
 pub mod history;
+mod io;
 pub mod observe;
 mod polls;
 pub mod record;

@@ -19,6 +19,7 @@ use gjallarhorn_zfs::source::machine::PoolFiles;
 use crate::disks::{self, Disk};
 use crate::families as f;
 use crate::history::{History, PoolHistory};
+use crate::io::{self, slowdown::Slowdown};
 
 /// The largest number of series of one pool. Further ones are counted in `gjallarhorn_series_dropped`.
 const SERIES_LIMIT: usize = 50_000;
@@ -26,14 +27,15 @@ const SERIES_LIMIT: usize = 50_000;
 /// The samples of the status `report` of the pool `name`, which was read at `now` (seconds since 1970).
 #[must_use]
 pub fn report(name: &str, report: &Pool, conditions: &Conditions, now: u64) -> Snapshot {
-    report_with_disks(name, report, &[], conditions, now)
+    report_with_disks(name, report, &[], &Slowdown::default(), conditions, now)
 }
 
-/// The same with the samples of its physical `disks`.
+/// The same with the samples of its physical `disks` and their `slowdown`.
 pub(crate) fn report_with_disks(
     name: &str,
     report: &Pool,
     disks: &[Disk],
+    slowdown: &Slowdown,
     conditions: &Conditions,
     now: u64,
 ) -> Snapshot {
@@ -43,6 +45,8 @@ pub(crate) fn report_with_disks(
     scan_samples(name, report, now, &mut out);
     vdev_samples(name, report, &mut out);
     disks::samples(disks, &mut out);
+    io::samples(name, report, &mut out);
+    slowdown.samples(name, &mut out);
     out.finish()
 }
 
@@ -185,7 +189,7 @@ fn spares(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
 }
 
 /// The state that `zpool status` shows. A spare in use cannot be opened a second time; its reason says that it is in use.
-fn spare_state(spare: &Vdev) -> Option<SpareState> {
+pub(crate) fn spare_state(spare: &Vdev) -> Option<SpareState> {
     Some(match (spare.state()?, spare.aux()) {
         (_, Some(Aux::Spared)) => SpareState::InUse,
         (VdevState::Online | VdevState::Degraded, _) => SpareState::Available,
@@ -362,11 +366,11 @@ fn done(copy: &Copying) -> Option<f64> {
 }
 
 /// The ratio, at most 1: the total is an estimate and may be exceeded.
-fn part(done: u64, total: u64) -> Option<f64> {
+pub(crate) fn part(done: u64, total: u64) -> Option<f64> {
     (total > 0).then(|| (float(done) / float(total)).min(1.0))
 }
 
 #[expect(clippy::cast_precision_loss, reason = "a ratio or an estimate; bytes above 2^53 lose less than it is off")]
-fn float(number: u64) -> f64 {
+pub(crate) fn float(number: u64) -> f64 {
     number as f64
 }

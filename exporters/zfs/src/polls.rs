@@ -14,8 +14,8 @@ use gjallarhorn_zfs::source::kernel;
 
 use crate::disks::Finder;
 use crate::history::Present;
-use crate::observe;
 use crate::role::{AskKernel, POOL_STATS, Report, Zfs};
+use crate::{arc, io, observe};
 
 /// With less time left in a round, the kernel is not asked, because the request would probably time out.
 const MIN_TIMEOUT: Duration = Duration::from_millis(50);
@@ -54,6 +54,7 @@ impl Poller {
 
     /// Reads the status of every pool. The round fails if no pool could be read.
     pub(crate) fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
+        arc::round(&self.zfs, now);
         let names = self.zfs.pools()?;
         let before = self.zfs.history();
         let present: BTreeSet<String> = names.iter().cloned().collect();
@@ -92,7 +93,7 @@ impl Poller {
             self.opened.insert(pool.to_owned());
         }
         let outcome = outcome.and_then(|reply| {
-            let report = read(pool, &reply)?;
+            let report = read(pool, &reply).map_err(|failure| self.zfs.machine.explain_absence(pool, failure))?;
             let writable = if self.is_open(pool, &reply, &report) { self.writable(pool, &report, round) } else { None };
             Ok(Pool { writable, ..report })
         });
@@ -163,8 +164,16 @@ impl Poller {
         let last_unsettled = last_unsettled.map_or(round.begun, |before| before.last_unsettled);
         let places = self.disks.find(&pool);
         let disks = self.zfs.update_history(|history| places.disks(name, &pool, history, &self.zfs.config.bays));
-        let samples = observe::report_with_disks(name, &pool, &disks, &conditions, seconds);
-        self.zfs.report(name, Report { taken: round.begun, state, last_unsettled, pool, disks }, samples);
+        let before = before.filter(|before| before.pool.guid == pool.guid);
+        let (slowdown, forecast) = before.map(|old| (old.slowdown.clone(), old.forecast.clone())).unwrap_or_default();
+        let slowdown = slowdown.next(&pool, round.begun, |vdev| io::kind(&disks, vdev));
+        let forecast = forecast.next(pool.writable.map(|space| space.available), round.begun);
+        let samples = observe::report_with_disks(name, &pool, &disks, &slowdown, &conditions, seconds);
+        self.zfs.report(
+            name,
+            Report { taken: round.begun, state, last_unsettled, pool, disks, slowdown, forecast },
+            samples,
+        );
     }
 
     /// Updates the history of the pool from its status, and marks the disks that are incomplete according to the history.

@@ -11,6 +11,7 @@ use gjallarhorn_zfs::parse::{config, properties};
 use gjallarhorn_zfs::source::kernel::Kernel;
 use gjallarhorn_zfs::source::machine::Machine;
 
+use crate::arc;
 use crate::config::Config;
 use crate::disks;
 use crate::exporter::CHILD_VERB;
@@ -33,6 +34,7 @@ pub fn record(config: &Config, root: &Path, state: &Path, recording: &Recording)
     recording.add(KSTATS, Entry::Folder);
     recording.add("dev/zfs", Entry::Folder);
     FILES.iter().for_each(|path| recording.copy(root, path, LIMIT));
+    arc::FILES.iter().for_each(|(name, _)| recording.copy(root, &format!("{KSTATS}/{name}"), LIMIT));
     if let Some(features) = recording.value(machine.features()) {
         recording.add(FEATURES, Entry::Folder);
         features.iter().for_each(|name| recording.file(format!("{FEATURES}/{name}"), ""));

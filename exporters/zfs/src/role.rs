@@ -24,7 +24,9 @@ use gjallarhorn_zfs::source::machine::{Machine, PoolFiles};
 
 use crate::config::Config;
 use crate::disks::Disk;
+use crate::explain::Forecast;
 use crate::history::{self, History};
+use crate::io::slowdown::Slowdown;
 use crate::observe::{self, LiveInput};
 
 #[cfg(test)]
@@ -99,6 +101,10 @@ pub(crate) struct Report {
     pub(crate) pool: Pool,
     /// Its physical disks, in the order of `zpool status`.
     pub(crate) disks: Vec<Disk>,
+    /// The recent latency of its disks.
+    pub(crate) slowdown: Slowdown,
+    /// Its free space in the last days.
+    pub(crate) forecast: Forecast,
 }
 
 /// The state of a pool in the kernel files, as far as they could be read.

@@ -2,6 +2,7 @@
 //!
 //! The keys are those of OpenZFS `include/sys/fs/zfs.h` (`ZPOOL_CONFIG_*`), which have not changed since 0.8.
 
+use super::activity::DedupTable;
 use super::layout::{CheckpointStats, CopyStats, ErrorScrubStats, Fit, ScanStats};
 use super::model::{Checkpoint, Copying, ErrorScrub, ForeignLayout, Pool, Scan, ScanFunction, ScanResult, Suspension};
 use super::nvlist::{self, Limits, List, Refusal};
@@ -54,6 +55,7 @@ fn identity(list: &List<'_>) -> Pool {
         hostid: list.number("hostid"),
         features: list.list("feature_stats").map(|list| list.pairs().map(|(name, _)| name.to_owned()).collect()),
         compatibility: list.text("compatibility").map(str::to_owned),
+        dedup: DedupTable::read(list),
         ..Pool::default()
     }
 }

@@ -158,6 +158,6 @@ fn one_word(bytes: &[u8]) -> Result<String, Malformed> {
 }
 
 /// The beginning of an invalid text, for error messages.
-fn excerpt(text: &str) -> String {
+pub(super) fn excerpt(text: &str) -> String {
     text.trim().chars().take(60).collect()
 }

@@ -3,13 +3,15 @@
 //! No input makes the parsers panic, and none is turned into an invented number: a value that cannot be read is absent or is
 //! listed as an error beside the rest. [`nvlist`] decodes the packed list and [`layout`] the arrays in it, [`config`] turns
 //! them into the [`model`] of a pool, and [`redundancy`], [`repair`] and [`conditions`] evaluate that. [`listing`] parses lists of datasets and
-//! snapshots, [`properties`] what is known of each of them, and [`kstat`] the files below
+//! snapshots, [`properties`] what is known of each of them, and [`kstat`] and [`counters`] the files below
 //! `/proc/spl/kstat/zfs`.
 
 use std::borrow::Cow;
 
+pub mod activity;
 pub mod conditions;
 pub mod config;
+pub mod counters;
 pub mod kstat;
 pub mod layout;
 pub mod listing;

@@ -4,6 +4,7 @@
 
 pub use super::states::{Aux, Class, Condition, PoolState, ScanFunction, ScanResult, SpareState, VdevState};
 
+use super::activity::{Activity, DedupTable};
 use super::layout::VdevStats;
 
 /// A pool as one POOL_STATS reply describes it.
@@ -47,6 +48,8 @@ pub struct Pool {
     pub expansion: Option<Copying>,
     /// The checkpoint, if there is one.
     pub checkpoint: Option<Checkpoint>,
+    /// The dedup table; it has no entries in a pool that does not use dedup.
+    pub dedup: Option<DedupTable>,
     /// How much can still be written. It is not in this reply but in that for the root dataset.
     pub writable: Option<Writable>,
     /// The parts of the reply that could not be read, as text.
@@ -105,6 +108,8 @@ pub struct Vdev {
     pub whole_disk: bool,
     /// Its counters; absent if the reply has none.
     pub stats: Option<VdevStats>,
+    /// The I/O of a device; empty for a group of devices.
+    pub activity: Activity,
     /// It missed writes, and the resilver or rebuild that copies them has not finished.
     pub incomplete: bool,
     /// It was attached and has never had all its data.

@@ -27,7 +27,7 @@ pub struct Limits {
     pub depth: usize,
     /// Pairs in all lists together.
     pub pairs: usize,
-    /// Names of lists whose contents are skipped.
+    /// Names of lists whose contents are skipped, except the histograms of the time in a disk.
     pub passed_over: &'static [&'static str],
 }
 

@@ -21,6 +21,8 @@ const WORD_LIMIT: usize = 4096;
 const TXGS_LIMIT: usize = 4 * 1024 * 1024;
 /// If a transaction group takes longer to write, the disks may hang.
 const MAX_SYNC_TIME: Duration = Duration::from_secs(10);
+/// The user namespace of the host: `PROC_USER_INIT_INO` of Linux.
+const HOST_USERS: &str = "user:[4026531837]";
 /// The largest number of pools.
 const POOLS_LIMIT: usize = 1000;
 
@@ -165,6 +167,19 @@ impl Machine {
                 _ => Ok(()),
             },
         }
+    }
+
+    /// Adds the reason to a `failure` that calls a pool absent, if this process runs in a user namespace. Since 2.2 OpenZFS hides
+    /// all pools there (`zfs_secpolicy_read`), although their kernel files can be read.
+    #[must_use]
+    pub fn explain_absence(&self, pool: &str, failure: Failure) -> Failure {
+        let namespace = fs::read_link(self.root.join("proc/self/ns/user"));
+        if failure.kind != FailureKind::Absent || !namespace.is_ok_and(|name| name != Path::new(HOST_USERS)) {
+            return failure;
+        }
+        Failure::new(failure.kind, "ask for", pool).because(
+            "ZFS hides pools in a user namespace, such as an unprivileged LXC or a rootless container. Run the exporter on the host",
+        )
     }
 
     /// The time to which the files belong: `now`, or for a recording the time at which it was made.

@@ -2,6 +2,7 @@
 
 use std::collections::HashSet;
 
+use super::super::activity::Activity;
 use super::super::layout::{CopyStats, VdevStats};
 use super::super::model::{Class, Copying, Pool, ScanResult, Vdev, VdevKind, VdevState};
 use super::super::nvlist::List;
@@ -69,6 +70,7 @@ impl Reader<'_> {
         let children = list.lists("children");
         if children.is_empty() {
             vdev.incomplete = self.incomplete(&vdev, above);
+            vdev.activity = Activity::read(list);
         }
         let below = Inherited { name: &vdev.name, ..above };
         vdev.children = children.iter().map(|child| self.vdev(child, below)).collect();
@@ -93,6 +95,7 @@ impl Reader<'_> {
             devid: list.text("devid").map(str::to_owned),
             whole_disk: list.number("whole_disk") == Some(1),
             stats,
+            activity: Activity::default(),
             incomplete: false,
             attached: list.get("resilver_txg").is_some() || list.get("rebuild_txg").is_some(),
             rebuild: None,

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use super::{Decoded, Fault, Limits, List, Value};
+use crate::parse::activity::HISTOGRAMS;
 use crate::parse::text;
 
 /// Size of the fixed part of a pair.
@@ -118,7 +119,7 @@ impl<'a> Walker<'a> {
     }
 
     fn keep(&self, list: &mut List<'a>, name: &'a [u8], value: Value<'a>) {
-        if self.keeps {
+        if self.keeps || HISTOGRAMS.iter().any(|kept| kept.as_bytes() == name) {
             if list.pairs.is_empty() {
                 list.pairs.reserve(USUAL_PAIRS);
             }

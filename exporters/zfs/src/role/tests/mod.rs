@@ -4,6 +4,7 @@ mod disks;
 mod failures;
 mod history;
 mod interval;
+mod io;
 mod pages;
 mod returning_disk;
 mod space;

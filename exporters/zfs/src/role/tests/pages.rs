@@ -24,13 +24,14 @@ fn recordings() -> Vec<String> {
 }
 
 /// The page without HELP and TYPE lines, and without the zeros of metrics that have one series for each state. The tests of the
-/// exporter have a golden file of a complete page.
-fn shortened(page: &str) -> String {
+/// exporter have a golden file of a complete page. The I/O of disks is only kept `with_io`.
+fn shortened(page: &str, with_io: bool) -> String {
     let of_a_set = |line: &str| {
         ["state", "condition", "reason", "type", "function"].iter().any(|label| line.contains(&format!("{label}=\"")))
     };
     let is_kept = |line: &&str| !(line.starts_with('#') || line.ends_with(" 0") && of_a_set(line));
-    page.lines().filter(is_kept).map(|line| format!("{line}\n")).collect()
+    let lines = page.lines().filter(|line| with_io || !line.starts_with("zfs_vdev_io_"));
+    lines.filter(is_kept).map(|line| format!("{line}\n")).collect()
 }
 
 #[test]
@@ -41,7 +42,7 @@ fn pages_of_recorded_machines_are_golden() {
     settings.set_omit_expression(true);
     settings.bind(|| {
         for name in recordings() {
-            insta::assert_snapshot!(name.replace('/', "_"), shortened(&page_of(&name)));
+            insta::assert_snapshot!(name.replace('/', "_"), shortened(&page_of(&name), name.ends_with("/io")));
         }
     });
 }
@@ -53,8 +54,12 @@ const NOT_RECORDED: &[&str] = &[
     "zfs_removal_progress_ratio",
     // These recordings have no block devices.
     "zfs_disk_size_bytes",
-    // A recording is a single moment, and this needs two.
+    // A recording is a single moment, and these need two.
     "zfs_pool_removed_timestamp_seconds",
+    "zfs_vdev_slowdown_ratio",
+    // They are off by default.
+    "zfs_dataset_io_bytes_total",
+    "zfs_dataset_io_operations_total",
 ];
 
 #[test]
