@@ -15,7 +15,7 @@ inhibit_rules:
     target_matchers: [alertname=~"Zfs.*", alertname!~"ZfsPool(Missing|Unavailable|Suspended)"]
     equal: [instance, pool]
   - source_matchers: [alertname="ZfsPoolStalled"]
-    target_matchers: [alertname=~"ZfsPoolDegraded|ZfsDeviceErrors|ZfsDiskSlow|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity"]
+    target_matchers: [alertname=~"ZfsPoolDegraded|ZfsDeviceErrors|ZfsDiskSlow|ZfsDiskLagging|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity"]
     equal: [instance, pool]
   # A suspended or stalled pool holds a kernel lock that blocks the report of every pool on that host.
   - source_matchers: [alertname=~"ZfsPool(Suspended|Stalled)"]
@@ -37,6 +37,9 @@ inhibit_rules:
     equal: [instance, pool]
   - source_matchers: [alertname="ZfsDeviceErrors"]
     target_matchers: [alertname="ZfsDiskSlow"]
+    equal: [instance, pool, vdev]
+  - source_matchers: [alertname=~"ZfsDeviceErrors|ZfsDiskSlow"]
+    target_matchers: [alertname="ZfsDiskLagging"]
     equal: [instance, pool, vdev]
   # Replace the disk first, scrub later.
   - source_matchers: [alertname=~"ZfsRedundancyExhausted|ZfsPoolDegraded"]

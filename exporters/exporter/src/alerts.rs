@@ -9,9 +9,12 @@ use crate::registry::ROLES;
 /// The rules about missing exporters, roles and sources, which do not belong to a role.
 const SHARED: &str = include_str!("../../../rules/essential/watching.yaml");
 
+/// Further files of roles that have more than one.
+const FURTHER: &[&str] = &[include_str!("../../../rules/essential/zfs-io.yaml")];
+
 /// The rule files that are on by default: those of every role, and the shared one.
 fn rules() -> impl Iterator<Item = &'static str> {
-    ROLES.iter().map(|kind| kind.rules).chain([SHARED])
+    ROLES.iter().map(|kind| kind.rules).chain(FURTHER.iter().copied()).chain([SHARED])
 }
 
 /// An alert and its severities: some are critical on one host and a warning on another.

@@ -1,0 +1,42 @@
+# The latency of the disks of ZFS pools. zfs.yaml says how these rules are made.
+groups:
+  - name: gjallarhorn-zfs-io
+    terms:
+      # There is no sample for a disk that is idle or has no neighbour of its kind, nor during a resilver.
+      slowdown: |-
+        zfs_vdev_slowdown_ratio
+        * on (job, instance, pool, vdev) group_left (name, serial)
+        topk by (job, instance, pool, vdev) (1, zfs_disk_info)
+    rules:
+      - alert: ZfsDiskLagging
+        # A disk that wakes up is slow in one window of the exporter. Such windows must not add up to an hour, so the time only counts
+        # if the disk was also slow ten minutes earlier.
+        numbers: {times: 3, clears_at: 2}
+        for: 50m
+        expr: |-
+          ${slowdown} >= ${times}
+          and on (job, instance, pool, vdev) zfs_vdev_slowdown_ratio offset 10m >= ${times}
+        while: ${slowdown} > ${clears_at}
+        identity: [job, instance, pool, vdev]
+        healthy: ${slowdown} < ${times}
+        # The disk has left the pool, or the pool was exported.
+        removed: |-
+          on (job, instance, pool) zfs_pool_removed_timestamp_seconds
+          or ${open} and on (job, instance, pool) zfs_disk_info
+          unless on (job, instance, pool, vdev) zfs_disk_info
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }} is
+            {{ printf "%.0f" $value }} times slower than its neighbours
+          over: >-
+            {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }}, latency alert cleared
+          action: >-
+            Check its cable, and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it
+            {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
+            : `{{ .Labels.replace }}`{{ end }}.
+          description: >-
+            For an hour, this disk has taken at least ${times} times as long as the other disks of its vdev. It slows down the whole
+            pool, and may be about to fail.
+          runbook_url: /runbooks/ZfsDiskLagging
