@@ -87,9 +87,28 @@ terms:
     )
   # Also the pools that lack the metric %2.
   pool_gaps: "@gaps(zfs) or zfs_pool_expected{%1} == 1 unless on (instance, pool) %2 unless zfs_pool_removed_timestamp_seconds"
+  # As in the alert ZfsPoolFillingUp: the least free space of a day, and by how much it fell on each of the last four.
+  least_free: min by (instance, pool) (min_over_time(zfs_pool_available_bytes{@}[1d] %1))
+  growth: >-
+    label_replace(@least_free(offset 1d) - @least_free, "day", "0", "", "")
+    or label_replace(@least_free(offset 2d) - @least_free(offset 1d), "day", "1", "", "")
+    or label_replace(@least_free(offset 3d) - @least_free(offset 2d), "day", "2", "", "")
+    or label_replace(@least_free(offset 4d) - @least_free(offset 3d), "day", "3", "", "")
   # The end of a disk's name tells it from the others.
   short_names: label_replace(label_replace(%1, "disk", "$1", "disk", "(.+)-part[0-9]+"), "disk", "…$1", "disk", ".{3,}(.{8})")
-  disks: group by (instance, pool, vdev, disk) (@short_names(zfs_vdev_info{@,disk!=""}) and on (job, instance) up == 1)
+  # Each disk with its bay and serial number, or else another name; an earlier exporter has only that of the device. A spare in use
+  # has a second place in its vdev.
+  disks: >-
+    topk by (instance, pool, vdev) (1, group by (instance, pool, vdev, bay, serial) (
+      (
+        zfs_disk_info{@,serial!=""} or label_join(zfs_disk_info{@,serial=""}, "serial", "", "name")
+        or on (instance, pool, vdev) label_join(@short_names(zfs_vdev_info{@,disk!=""}), "serial", "", "disk")
+      )
+      and on (job, instance) up == 1
+      unless on (instance, pool, vdev) zfs_vdev_aux{reason="spared"}
+    ))
+  # Per second, of the series %1 by the labels %2.
+  disk_rate: sum by (%2) (rate(%1[10m]))
   overdue: backup_deadline_timestamp_seconds{%1} < time() unless backup_paused == 1
   # The first reading of a repository can take minutes. The lists of claims and datasets are no backups.
   backup_gaps: >-

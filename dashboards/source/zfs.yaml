@@ -21,8 +21,8 @@ rows:
       - kind: table
         title: Pools
         about: >-
-          "Can lose" is the disks that may still fail in the weakest vdev. "Full in" continues the last seven days. The alert about a scrub
-          comes after 35 days.
+          "Can lose" is the disks that may still fail in the weakest vdev. "Full in" needs four days of data, and growth on each of
+          them. The alert about a scrub comes after 35 days.
         size: [14, 7]
         by: [instance, pool]
         known: "zfs_pool_expected{@}"
@@ -31,9 +31,12 @@ rows:
           - {expr: "min by (instance, pool) (zfs_pool_redundancy_remaining{@})"}
           - {expr: "max by (instance, pool) (1 - zfs_pool_available_bytes{@} / zfs_pool_usable_bytes{@})"}
           - expr: >-
-              min by (instance, pool) (clamp_max(
-                floor(zfs_pool_available_bytes{@} / clamp_min(-deriv(zfs_pool_available_bytes{@}[7d]), 0.000001) / 86400), 365
-              ))
+              (
+                clamp_max(ceil(@least_free / quantile by (instance, pool) (1 / 3, @growth)), 365)
+                and count by (instance, pool) (@growth > 0) == 4
+                or 366 + 0 * @least_free(offset 4d)
+              )
+              and on (instance, pool) zfs_pool_available_bytes
           - {expr: "floor((time() - max by (instance, pool) (zfs_pool_last_scrub_completed_timestamp_seconds{@})) / 86400)"}
         columns:
           - of: A
@@ -43,17 +46,20 @@ rows:
           - {of: pool, as: Pool}
           - {of: B, as: Can lose, steps: [red, green 1]}
           - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
-          - {of: D, as: Full in, unit: "suffix: days", steps: [orange, green 30], words: {365: over a year green}}
+          - {of: D, as: Full in, unit: "suffix: days", steps: [orange, green 30], words: {365: over a year green, 366: no trend text}}
           - {of: E, as: Last scrub, unit: "suffix: days ago", fits: 12, steps: [green, orange 32, red 35]}
       - kind: table
         title: Failed disks
-        about: Every device that should hold data and does not. The end of its name is on its label.
+        about: Every device that should hold data and does not. Dead spares and caches are in "Every disk".
         size: [10, 7]
         list: state
-        ask: [{expr: "@short_names(zfs_vdev_damaged{@} == 1)", gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"}]
+        ask:
+          - expr: "(zfs_vdev_damaged{@} == 1) * on (instance, pool, vdev) group_left (bay, serial) @disks"
+            gaps: "@pool_gaps(@; zfs_pool_damaged_leaves)"
         columns:
           - {of: state, as: State, fits: 9, steps: [red]}
-          - {of: disk, as: Disk, fits: 10}
+          - {of: bay, as: Bay}
+          - {of: serial, as: Serial, fits: 21}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
       - kind: timeline
@@ -67,34 +73,44 @@ rows:
     panels:
       - kind: table
         title: Every disk
-        about: With its read, write and checksum errors of the last 24 hours.
-        size: [14, 8]
-        by: [instance, pool, vdev, disk]
+        about: >-
+          Also spares and caches. The read, write and checksum errors are those of the last 24 hours, the latency is the mean of the last
+          10 minutes. SLOW is three times slower than its neighbours for 10 minutes.
+        size: [24, 10]
+        by: [instance, pool, vdev]
         ask:
           - expr: >-
-              max by (instance, pool, vdev, disk) (
-                (
-                  0 * (zfs_vdev_state{@,state="online"} == 1)
-                  or zfs_vdev_state{@,state="degraded"} == 1
-                  or 2 * (zfs_vdev_state{@,state="offline"} == 1)
-                  or 3 * (zfs_vdev_state{@,state!~"online|degraded|offline"} == 1)
-                )
-                * on (instance, pool, vdev) group_left (disk) @disks
+              max by (instance, pool, vdev) (
+                0 * (zfs_vdev_state{@,state="online"} == 1)
+                or group without () (min_over_time(zfs_vdev_slowdown_ratio{@}[10m]) >= 3 and zfs_vdev_slowdown_ratio offset 10m >= 3)
+                or 2 * (zfs_vdev_state{@,state="degraded"} == 1)
+                or 3 * (zfs_vdev_state{@,state="offline"} == 1)
+                or 5 * (zfs_vdev_state{@,state!~"online|degraded|offline"} == 1)
               )
+              * on (instance, pool, vdev) group_left (bay, serial) @disks
               or on (instance, pool) NaN * group by (instance, pool) (@known(zfs_pool_expected{@}; zfs))
           - expr: >-
               sum by (instance, pool, vdev) (round(increase(zfs_vdev_errors_total{@,type=~"read|write|checksum"}[24h])))
-              * on (instance, pool, vdev) group_left (disk) @disks
+              and on (instance, pool, vdev) @disks
+          - expr: >-
+              (
+                @disk_rate(zfs_vdev_io_duration_seconds_sum{@}; instance, pool, vdev)
+                / clamp_min(@disk_rate(zfs_vdev_io_duration_seconds_count{@}; instance, pool, vdev), 0.000001)
+              )
+              and on (instance, pool, vdev) @disks
         columns:
-          - {of: A, as: State, words: {0: ONLINE green, 1: DEGRADED orange, 2: OFFLINE orange, 3: FAILED red}}
-          - {of: disk, as: Disk, fits: 10}
+          - {of: A, as: State, words: {0: ONLINE green, 1: SLOW orange, 2: DEGRADED orange, 3: OFFLINE orange, 5: FAILED red}}
+          - {of: bay, as: Bay}
+          - {of: serial, as: Serial, fits: 21}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
           - {of: B, as: Errors, steps: [green, orange 1]}
+          - {of: C, as: Latency, unit: s, words: {0: idle text}}
+          - {of: vdev, as: Vdev, fits: 48}
       - kind: table
         title: What zpool status complains about
         about: Each complaint by itself; none hides another.
-        size: [10, 8]
+        size: [12, 8]
         list: condition
         ask: [{expr: "zfs_pool_condition{@} == 1", gaps: "@pool_gaps(@; zfs_pool_healthy)"}]
         columns:
@@ -109,8 +125,24 @@ rows:
               sum by (instance, pool, vdev) (increase(zfs_vdev_errors_total{@,type=~"read|write|checksum"}[$__rate_interval]))
             legend: "{{instance}} {{pool}} {{vdev}}"
       - kind: lines
-        title: Reads and writes slower than 30 s
-        about: A disk that is about to fail does this before it gives errors.
+        title: Latency of each disk
+        about: The mean time that a read or write takes in the disk. The disks of one vdev should be alike.
+        unit: s
+        ask:
+          - expr: >-
+              @disk_rate(zfs_vdev_io_duration_seconds_sum{@}; instance, pool, vdev)
+              / clamp_min(@disk_rate(zfs_vdev_io_duration_seconds_count{@}; instance, pool, vdev), 0.000001)
+            legend: "{{instance}} {{pool}} {{vdev}}"
+      - kind: lines
+        title: Read and written
+        about: By all disks of a pool together, with parity and scrubs.
+        unit: Bps
+        ask:
+          - expr: '@disk_rate(zfs_vdev_io_bytes_total{@,op!="trim"}; instance, pool, op)'
+            legend: "{{instance}} {{pool}} {{op}}"
+      - kind: lines
+        title: Very slow reads and writes
+        about: Those that took over 30 s, and with OpenZFS 2.4 each time that a disk had to sit out. They often come before errors.
         ask:
           - expr: "sum by (instance, pool, vdev) (increase(zfs_vdev_slow_ios_total{@}[$__rate_interval]))"
             legend: "{{instance}} {{pool}} {{vdev}}"
@@ -201,6 +233,12 @@ rows:
             legend: "{{instance}} {{pool}} {{vdev}}"
       - kind: lines
         title: Size of the ARC
-        about: The memory that ZFS uses as its cache. It needs node_exporter, with the same `instance`.
+        about: The memory that ZFS uses as its cache.
         unit: bytes
-        ask: [{expr: "max by (instance) (node_zfs_arc_size and on (instance) zfs_up{@host})", legend: "{{instance}}"}]
+        ask:
+          - expr: max by (instance) (zfs_arc_size_bytes{@host} or on (instance) node_zfs_arc_size and on (instance) zfs_up{@host})
+            legend: "{{instance}}"
+      - kind: lines
+        title: Reads that missed the ARC
+        about: Per second, without prefetch. Programs wait for a disk for each of them.
+        ask: [{expr: '@disk_rate(zfs_arc_misses_total{@host,request=~"demand_data|demand_metadata"}; instance)', legend: "{{instance}}"}]

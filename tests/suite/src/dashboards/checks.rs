@@ -77,7 +77,8 @@ fn check_query(query: &PanelQuery) -> Vec<String> {
     let fixed = ["rate(", "increase("].iter().flat_map(|call| raw.split(call).skip(1));
     for rest in fixed {
         let window = rest.split_once('[').and_then(|(_, rest)| rest.split_once(']')).map_or("", |(window, _)| window);
-        if !["$__rate_interval", "$__range", "24h"].contains(&window) {
+        // Ten minutes hold a whole number of readings of a source that is read every two.
+        if !["$__rate_interval", "$__range", "24h", "10m"].contains(&window) {
             findings.push(format!("{place}: not a standard window, [{window}]"));
         }
     }

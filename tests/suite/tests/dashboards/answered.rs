@@ -21,8 +21,8 @@ use crate::troubles::hosts::Server;
 /// A rate needs two scrapes, an alert the time of its `for`, and the machine may be busy.
 const TIMEOUT: Duration = Duration::from_secs(240);
 
-/// Pools: resilvering to a spare, without a disk, with a running scrub, with a finished scrub, and full.
-const POOLS: &[&str] = &["spare-resilvering", "disk-gone", "scrub-running", "scrub-finished", "full"];
+/// Pools: resilvering to a spare, without a disk, with a running scrub, with a finished scrub, full, and with counters of the ARC.
+const POOLS: &[&str] = &["spare-resilvering", "disk-gone", "scrub-running", "scrub-finished", "full", "io"];
 /// The index of the pool without a disk.
 const DEGRADED: usize = 1;
 /// Boards: a Raspberry Pi 5 with under-voltage, a hot one, and one without a detector.
@@ -46,7 +46,7 @@ const EXCUSED: &[(&str, &str, &str)] = &[
     ("gjallarhorn-quorum", "quorum_store_db_bytes", "it is read from that snapshot"),
     ("gjallarhorn-quorum", "quorum_ha_reason", "the cluster is healthy; `shown` has one that is not"),
     ("gjallarhorn-watching", "min_over_time(gjallarhorn_source_up", "no source fails; `shown` has some that do"),
-    ("gjallarhorn-zfs", "node_zfs_arc_size", "node_exporter is on no host with a pool; in `shown` it is"),
+    ("gjallarhorn-zfs", "offset 4d", "the forecast needs four days of data"),
 ];
 
 /// The control group of the service that runs dqlite, and the content of its files.
