@@ -1,6 +1,7 @@
 //! A host with a member of etcd, an exporter, and a client that writes twice a second.
 
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use anyhow::{Context, Result};
 use nix::sys::signal::Signal;
@@ -17,6 +18,9 @@ use crate::wait::DEFAULT_TIMEOUT;
 
 /// The port of the package.
 const PORT: u16 = 19134;
+
+/// After this time a member that does not end is killed, as systemd and the kubelet do.
+const STOP_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// A host. Its programs end before its namespaces.
 #[derive(Debug)]
@@ -94,13 +98,13 @@ impl Host {
     /// Kills its member, or stops it cleanly. A frozen one is killed.
     ///
     /// # Errors
-    /// When it was not running or does not end.
+    /// When it was not running.
     pub fn stop_member(&mut self, is_crash: bool) -> Result<()> {
         let mut member = self.member.take().context("the member is not running")?;
         if std::mem::take(&mut self.is_frozen) || is_crash {
             member.kill()
         } else {
-            member.terminate(DEFAULT_TIMEOUT).map(drop)
+            member.terminate(STOP_TIMEOUT).map(drop).or_else(|_| member.kill())
         }
     }
 
