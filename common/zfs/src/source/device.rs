@@ -134,10 +134,12 @@ const PAGE: usize = 1000;
 /// A page ends early after this time: a disk may have to be read for each name.
 const PAGE_TIME: Duration = Duration::from_secs(1);
 
-/// Offsets in `zfs_cmd_t`, the same from 0.8.6 to 2.4.4. The first two are fields of `zc_objset_stats`.
+/// Offsets of fields of `zc_objset_stats` in `zfs_cmd_t`, the same from 0.8.6 to 2.4.4.
 const CREATETXG: usize = 12712;
 const GUID: usize = 12720;
-const SIMPLE: usize = 13668;
+/// The offset of `zc_simple`, and the same in 2.3.1, whose `zinject_record_t` is 16 bytes longer. Both are set in every version: the
+/// other one is in `zc_flags` or `zc_fromobj`, which the calls that list do not read.
+const SIMPLE: [usize; 2] = [13668, 13684];
 
 /// One page of the list of `name`, from the position `cookie` on. In the reply, `cookie` is the position of the next page and
 /// `errno` is 0 if there may be one, or `ESRCH` at the end of the list.
@@ -175,11 +177,17 @@ fn page(device: &File, call: Call, cookie: u64, name: &str, mut packed: Vec<u8>)
 
 /// Makes one call, which returns the name after the position `cookie`.
 fn next(device: &File, call: Call, cookie: u64, name: &str, simple: bool) -> Result<Command, i32> {
+    without_list(device, call, next_command(cookie, name, simple))
+}
+
+fn next_command(cookie: u64, name: &str, simple: bool) -> Command {
     let mut command = Command([0; COMMAND_BYTES]);
     put(&mut command, at::NAME, name.as_bytes());
     put(&mut command, at::COOKIE, &cookie.to_ne_bytes());
-    put(&mut command, SIMPLE, &[u8::from(simple)]);
-    without_list(device, call, command)
+    for at in SIMPLE {
+        put(&mut command, at, &[u8::from(simple)]);
+    }
+    command
 }
 
 /// Counts the objects of a dataset, up to `most`. The number is the `cookie` of the reply.
@@ -209,4 +217,18 @@ fn without_list(device: &File, call: Call, mut command: Command) -> Result<Comma
     // buffer for properties is given.
     let result = unsafe { nix::libc::ioctl(device.as_raw_fd(), call.request() as _, &raw mut command.0) };
     if result == -1 { Err(Errno::last_raw()) } else { Ok(command) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_list_is_asked_for_the_fast_way_in_both_layouts() {
+        // `zc_inject_record` ends at 13648. Then come two numbers of 4 bytes, one of 8, one of 4, and `zc_simple`.
+        for longer in [0, 16] {
+            let at = 13648 + longer + 4 + 4 + 8 + 4;
+            assert_eq!([true, false].map(|simple| next_command(0, "tank", simple).0[at]), [1, 0], "{longer}");
+        }
+    }
 }
