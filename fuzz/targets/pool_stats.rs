@@ -5,12 +5,15 @@
 use gjallarhorn_role_zfs::disks::Identity;
 use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
 use gjallarhorn_zfs::parse::reply::Reply;
-use gjallarhorn_zfs::parse::{config, properties, redundancy, repair};
+use gjallarhorn_zfs::parse::{config, dataset, properties, redundancy, repair};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let packed = Reply::from_recording(bytes).map_or_else(|_| bytes.to_vec(), |reply| reply.packed);
     let _ = properties::newest_bookmark(&packed);
-    let _ = properties::properties(&packed).map(|found| found.mount_point_of("tank/data"));
+    if let Ok(found) = properties::properties(&packed) {
+        let name = "tank/data";
+        let _ = (found.mount_point_of(name), dataset::volume(name, &found), dataset::is_layer(name, &found));
+    }
     let Ok(pool) = config::reply(&packed) else { return };
     let _ = evaluate(&pool, Surroundings::default());
     let _ = properties::writable(&pool, &packed);

@@ -28,6 +28,8 @@ pub struct Config {
     pub deadline: Span<1, 300>,
     /// How old a pool status may become before its metrics are dropped; at least three intervals.
     pub stale_after: Span<10, 86_400>,
+    /// Which datasets are watched.
+    pub datasets: crate::datasets::config::Config,
 }
 
 impl Default for Config {
@@ -41,6 +43,7 @@ impl Default for Config {
             interval: Span::seconds(120),
             deadline: Span::seconds(10),
             stale_after: Span::seconds(360),
+            datasets: crate::datasets::config::Config::default(),
         }
     }
 }

@@ -51,6 +51,7 @@ pub(crate) fn text(zfs: &Zfs, now: Timestamp) -> String {
             disks::write(&report, &temperatures, &mut out);
         }
         remembered(history.pool(name), now, &mut out);
+        crate::datasets::explain(zfs, name, now, &mut out);
     }
     unused_bays(zfs, &pools, &mut out);
     out

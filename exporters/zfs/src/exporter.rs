@@ -49,13 +49,15 @@ pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
     })
 }
 
-/// Creates the role and starts its child process, which asks the kernel.
+/// Creates the role and starts its child processes, which ask the kernel.
 ///
 /// # Errors
 /// The child process cannot be started.
 pub fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
     let kernel = Kernel::start(&child::arguments(CHILD_VERB, root, state)?)?;
-    Ok(Arc::new(Zfs::new(config, root, state, health, Box::new(kernel))?))
+    let zfs = Zfs::new(config, root, state, health, Box::new(kernel))?;
+    zfs.datasets.start(root, state)?;
+    Ok(Arc::new(zfs))
 }
 
 impl Role for Zfs {
@@ -70,7 +72,7 @@ impl Role for Zfs {
     fn polls(self: Arc<Self>) -> Vec<Poll> {
         let Some(kernel) = lock(&self.kernel).take() else { return Vec::new() };
         let (zfs, mut poller) = (Arc::clone(&self), Poller::new(Arc::clone(&self), kernel));
-        vec![
+        let mut polls = vec![
             Poll::on_scrape(KSTAT, move |now| zfs.scrape(now)),
             Poll::every(self.config.interval.get(), POOL_STATS, move |now| poller.round(now))
                 // A round ends within its deadline by itself. This one is only reached if that fails.
@@ -79,7 +81,9 @@ impl Role for Zfs {
                 .also_reads(arc::COUNTERS, self.config.interval.get())
                 .nudged_by(&self.nudge)
                 .paced_by(&self.pace),
-        ]
+        ];
+        polls.extend(crate::datasets::poll(&self));
+        polls
     }
 
     fn explain(&self, now: Timestamp) -> String {

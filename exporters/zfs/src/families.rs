@@ -4,7 +4,8 @@
 //! If a value is unknown or does not apply there is no sample; it is never written as 0. Metrics marked *(live)* are read at
 //! each scrape from kernel files that cannot block. Those marked *(remembered)* are kept over restarts. All others come from
 //! the pool status, which is read in the background: they are dropped when it is older than `stale-after`. Its time is in
-//! `gjallarhorn_source_last_success_timestamp_seconds{role="zfs",source="pool_stats"}`.
+//! `gjallarhorn_source_last_success_timestamp_seconds{role="zfs",source="pool_stats"}`. Datasets are read in the same way, as the
+//! source `datasets`.
 
 use gjallarhorn_metrics::families;
 use gjallarhorn_zfs::parse::activity::PassState;
@@ -114,6 +115,52 @@ families! {
     pub LAST_SCRUB_DURATION_SECONDS = gauge "zfs_pool_last_scrub_duration_seconds" Seconds [pool];
     /// When the last complete resilver or sequential rebuild ended (remembered).
     pub LAST_RESILVER_COMPLETED = gauge "zfs_pool_last_resilver_completed_timestamp_seconds" Seconds [pool];
+
+    /// 1 if the pool was imported read-only; no sample if `zfs_txg_history` is 0 (with the datasets).
+    pub POOL_READONLY = gauge "zfs_pool_readonly" None [pool];
+    /// Number of datasets that have series, that have none because of the limit, and of container layers that are left out.
+    pub POOL_DATASETS = gauge "zfs_pool_datasets" None [pool, state: &["shown", "over_limit", "layer"]];
+    /// Number of datasets that could be used before the last boot, and not since.
+    pub POOL_UNUSABLE_DATASETS = gauge "zfs_pool_unusable_datasets" None [pool, reason: crate::datasets::Reason::WORDS];
+    /// 1 for the first 100 of those datasets for each reason. `encryption_root` has the key, if the dataset is encrypted.
+    pub DATASET_UNUSABLE = gauge "zfs_dataset_unusable" None
+        [pool, dataset, reason: crate::datasets::Reason::WORDS, encryption_root];
+    /// Space of the dataset, its snapshots and all datasets below it: USED in `zfs list`.
+    pub DATASET_USED = gauge "zfs_dataset_used_bytes" Bytes [pool, dataset];
+    /// The same without the datasets below it, except for container layers that are left out.
+    pub DATASET_OWN = gauge "zfs_dataset_own_bytes" Bytes [pool, dataset];
+    /// Space that can still be written to the dataset: AVAIL in `zfs list`.
+    pub DATASET_AVAILABLE = gauge "zfs_dataset_available_bytes" Bytes [pool, dataset];
+    /// Space of its present data, also if it is shared with the origin of a clone: REFER in `zfs list`.
+    pub DATASET_REFERENCED = gauge "zfs_dataset_referenced_bytes" Bytes [pool, dataset];
+    /// Used space before compression.
+    pub DATASET_LOGICAL_USED = gauge "zfs_dataset_logical_used_bytes" Bytes [pool, dataset];
+    /// The part of the used space that its present data takes.
+    pub DATASET_USED_BY_DATASET = gauge "zfs_dataset_used_by_dataset_bytes" Bytes [pool, dataset];
+    /// The part that destroying all its snapshots would free.
+    pub DATASET_USED_BY_SNAPSHOTS = gauge "zfs_dataset_used_by_snapshots_bytes" Bytes [pool, dataset];
+    /// The part that the datasets below it take.
+    pub DATASET_USED_BY_CHILDREN = gauge "zfs_dataset_used_by_children_bytes" Bytes [pool, dataset];
+    /// The part that is only set aside by its `refreservation`; no sample without one.
+    pub DATASET_USED_BY_REFRESERVATION = gauge "zfs_dataset_used_by_refreservation_bytes" Bytes [pool, dataset];
+    /// The limit of the used space; no sample without one.
+    pub DATASET_QUOTA = gauge "zfs_dataset_quota_bytes" Bytes [pool, dataset];
+    /// The limit of the referenced space; no sample without one.
+    pub DATASET_REFQUOTA = gauge "zfs_dataset_refquota_bytes" Bytes [pool, dataset];
+    /// The part of a quota that is used, without what `refreservation` sets aside; no sample for datasets in `ignore-quota`.
+    pub DATASET_QUOTA_USED = gauge "zfs_dataset_quota_used_ratio" Ratio [pool, dataset, kind: &["quota", "refquota"]];
+    /// Space that is set aside for the dataset and all below it; no sample if there is none.
+    pub DATASET_RESERVATION = gauge "zfs_dataset_reservation_bytes" Bytes [pool, dataset];
+    /// Space that is set aside for its present data; no sample if there is none.
+    pub DATASET_REFRESERVATION = gauge "zfs_dataset_refreservation_bytes" Bytes [pool, dataset];
+    /// Size of a zvol.
+    pub DATASET_VOLUME_SIZE = gauge "zfs_dataset_volume_size_bytes" Bytes [pool, dataset];
+    /// 1 if the file system is mounted, in any mount namespace.
+    pub DATASET_MOUNTED = gauge "zfs_dataset_mounted" None [pool, dataset];
+    /// 1 if the key of an encrypted dataset is loaded, 0 if the dataset is locked.
+    pub DATASET_KEY_LOADED = gauge "zfs_dataset_key_loaded" None [pool, dataset];
+    /// The PersistentVolume of Kubernetes that a dataset is. Its claim is empty unless OpenEBS has noted it on the dataset.
+    pub DATASET_CLAIM_INFO = gauge "zfs_dataset_claim_info" None [pool, dataset, volume, claim_namespace, claim];
 
     /// Progress of the sequential rebuild of this top-level vdev; no sample when none is running.
     pub REBUILD_PROGRESS_RATIO = gauge "zfs_rebuild_progress_ratio" Ratio [pool, vdev];

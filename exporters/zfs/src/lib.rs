@@ -6,12 +6,14 @@
 //! - [`role`]: the data that the polls share.
 //! - [`observe`]: pure functions that make samples. If a value is unknown, there is no sample.
 //! - [`disks`]: which physical disk a device of a pool is, and what to call it.
+//! - [`datasets`]: space, quotas and mounts of the datasets, with a poll of their own.
 //! - [`history`]: what is kept over a reboot: the pools that should be present, and their last complete scrub.
 //!
 //! The crate `gjallarhorn-zfs` reads and parses the data. Alerts and their texts are in `rules/`.
 
 mod arc;
 pub mod config;
+pub mod datasets;
 pub mod disks;
 mod explain;
 pub mod exporter;

@@ -58,6 +58,8 @@ pub struct Zfs {
     pub(crate) nudge: Nudge,
     /// The interval of the poll.
     pub(crate) pace: Pace,
+    /// What is kept for the datasets.
+    pub(crate) datasets: crate::datasets::Datasets,
     /// Moved to the poll when it starts.
     pub(crate) kernel: Mutex<Option<Box<dyn AskKernel>>>,
 }
@@ -149,6 +151,7 @@ impl Zfs {
             asked: Mutex::default(),
             nudge: Nudge::default(),
             pace: Pace::new(config.poll_interval(false)),
+            datasets: crate::datasets::Datasets::default(),
             kernel: Mutex::new(Some(kernel)),
         })
     }

@@ -106,12 +106,20 @@ fn close_inherited() -> Result<(), Failure> {
 /// # Errors
 /// `malformed`: the name of a folder is not UTF-8.
 pub fn arguments(verb: &str, folder: &Path, state: &Path) -> Result<Vec<String>, Failure> {
+    arguments_of(verb, verb, folder, state)
+}
+
+/// As [`arguments`], for one of several children with the same verb. Each `name` has a lock file of its own.
+///
+/// # Errors
+/// As [`arguments`].
+pub fn arguments_of(name: &str, verb: &str, folder: &Path, state: &Path) -> Result<Vec<String>, Failure> {
     let text = |path: &Path| {
         let malformed = || Failure::new(FailureKind::Malformed, "use", path.display().to_string());
         path.to_str().map(str::to_owned).ok_or_else(malformed)
     };
     let mut arguments = vec![verb.to_owned(), text(folder)?];
-    let lock = state.join(format!("{verb}.lock"));
+    let lock = state.join(format!("{name}.lock"));
     if is_read_only() && !lock.exists() {
         return Ok(arguments);
     }

@@ -3,7 +3,7 @@
 //! No input makes the parsers panic, and none is turned into an invented number: a value that cannot be read is absent or is
 //! listed as an error beside the rest. [`nvlist`] decodes the packed list and [`layout`] the arrays in it, [`config`] turns
 //! them into the [`model`] of a pool, and [`redundancy`], [`repair`] and [`conditions`] evaluate that. [`listing`] parses lists of datasets and
-//! snapshots, [`properties`] what is known of each of them, and [`kstat`] and [`counters`] the files below
+//! snapshots, [`properties`] and [`dataset`] what is known of each of them, and [`kstat`] and [`counters`] the files below
 //! `/proc/spl/kstat/zfs`.
 
 use std::borrow::Cow;
@@ -12,6 +12,7 @@ pub mod activity;
 pub mod conditions;
 pub mod config;
 pub mod counters;
+pub mod dataset;
 pub mod kstat;
 pub mod layout;
 pub mod listing;

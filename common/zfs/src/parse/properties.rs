@@ -3,6 +3,7 @@
 //! The reply is a packed list with a list `{value, source}` for each property (`dsl_dataset_stats` in OpenZFS
 //! `module/zfs/dsl_dataset.c`, `dsl_prop_nvlist_add_uint64` in `module/zfs/dsl_prop.c`), the same from 0.8 on.
 
+use super::dataset::{Key, OpenEbs, Space};
 use super::model::{Pool, Writable};
 use super::nvlist::{self, Limits, Refusal, Value};
 
@@ -39,6 +40,14 @@ pub struct Properties {
     pub mount_point: Option<(String, String)>,
     /// The user property [`BACKUP_PROPERTY`], also if it is inherited.
     pub backup: Option<String>,
+    /// Its identity, which stays when it is renamed.
+    pub guid: Option<u64>,
+    /// What it uses, and its limits.
+    pub space: Space,
+    /// Its key, if it is encrypted.
+    pub key: Option<Key>,
+    /// What OpenEBS has noted on it, or on a dataset above it.
+    pub openebs: Option<Box<OpenEbs>>,
 }
 
 /// The user property that says whether a dataset needs a backup.
@@ -88,6 +97,10 @@ pub fn properties(packed: &[u8]) -> Result<Properties, Refusal> {
         is_left_unmounted: number("canmount").is_some_and(|value| value != 1),
         mount_point: text("mountpoint", "value").zip(text("mountpoint", "source")),
         backup: text(BACKUP_PROPERTY, "value"),
+        guid: number("guid"),
+        space: Space::read(&decoded.list),
+        key: Key::read(&decoded.list),
+        openebs: OpenEbs::read(&decoded.list).map(Box::new),
     })
 }
 

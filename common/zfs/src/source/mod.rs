@@ -4,6 +4,7 @@
 //! - [`kernel`]: the status of a pool and its free space. These calls hang when a device hangs, so only a child process makes
 //!   them ([`kernel::serve`]), and the exporter asks it over a pipe with a deadline.
 //! - [`datasets`]: datasets and their snapshots, through the same child process.
+//! - [`walk`]: all datasets of a pool, one question at a time.
 //! - [`device`]: the ioctl calls themselves.
 //!
 //! # POOL_GET_PROPS is not used
@@ -17,3 +18,4 @@ pub mod datasets;
 mod device;
 pub mod kernel;
 pub mod machine;
+pub mod walk;

@@ -17,6 +17,8 @@ mod boards;
 /// Parts of the names of metrics whose value depends on the time or speed of the test.
 const TIME_DEPENDENT: [&str; 6] =
     ["_last_success_", "_duration_", "_first_seen_", "rpi_sampler_", "_sampled_", "rpi_throttle_active_seconds"];
+/// Parts of the lines about datasets, of which `record` keeps nothing.
+const OF_DATASETS: [&str; 2] = ["dataset", "zfs_pool_readonly"];
 
 fn checkout(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
@@ -29,7 +31,8 @@ fn entries(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
 fn metrics(root: &Path, role: &str) -> Vec<String> {
     let ran = run(&["once", "--role", role, "--root", &root.display().to_string()]);
     assert_eq!(ran.code, 0, "{}", ran.err);
-    let is_steady = |line: &&str| !line.starts_with('#') && !TIME_DEPENDENT.iter().any(|part| line.contains(part));
+    let left_out = [&TIME_DEPENDENT[..], &OF_DATASETS].concat();
+    let is_steady = |line: &&str| !line.starts_with('#') && !left_out.iter().any(|part| line.contains(part));
     ran.out.lines().filter(is_steady).map(str::to_owned).collect()
 }
 

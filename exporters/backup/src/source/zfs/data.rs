@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use gjallarhorn_service::Failure;
+use gjallarhorn_zfs::parse::dataset::is_layer;
 use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::source::datasets::Datasets;
 
@@ -69,20 +70,4 @@ pub(crate) fn is_scratch(name: &str, properties: &Properties) -> bool {
 fn is_swap(name: &str, properties: &Properties) -> bool {
     let last = name.rsplit(['/', '-', '_']).next().unwrap_or_default();
     properties.is_volume && last.trim_end_matches(|letter: char| letter.is_ascii_digit()) == "swap"
-}
-
-/// Docker, Podman and LXD name a layer or an image by 64 hexadecimal digits, BuildKit by 25 letters and digits, and containerd by a
-/// number. All of them mount it themselves.
-fn is_layer(name: &str, properties: &Properties) -> bool {
-    let Some((parent, last)) = name.rsplit_once('/') else { return false };
-    let last = last.trim_end_matches("-init").trim_end_matches(".block");
-    let is_all = |is: fn(&u8) -> bool| last.as_bytes().iter().all(is);
-    let is_named = match last.len() {
-        64 => is_all(u8::is_ascii_hexdigit),
-        25 => {
-            is_all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit()) && !is_all(u8::is_ascii_lowercase)
-        }
-        _ => is_all(u8::is_ascii_digit) && ["containerd", "snapshotter"].iter().any(|word| parent.contains(word)),
-    };
-    is_named && properties.mount_point_of(name).is_none_or(|point| !point.starts_with('/'))
 }

@@ -67,7 +67,10 @@ fn every_family_is_on_the_page_of_some_recorded_machine() {
     let pages: String = recordings().iter().map(|name| page_of(name)).collect();
     let shown: BTreeSet<&str> =
         pages.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next()).collect();
-    let missing: BTreeSet<_> = TABLE.iter().map(|family| family.name).filter(|name| !shown.contains(name)).collect();
+    // Recordings have no datasets; the tests of `datasets` cover their families.
+    let is_of_datasets = |name: &str| crate::datasets::tests::FAMILIES.contains(&name);
+    let names = TABLE.iter().map(|family| family.name);
+    let missing: BTreeSet<_> = names.filter(|name| !shown.contains(name) && !is_of_datasets(name)).collect();
     assert_eq!(missing, NOT_RECORDED.iter().copied().collect::<BTreeSet<_>>());
 }
 
