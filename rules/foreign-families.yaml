@@ -188,7 +188,7 @@ families:
   - name: kube_persistentvolumeclaim_info
     from: kube-state-metrics
     version: 2.20.0
-    labels: {job: any, instance: any, namespace: any, persistentvolumeclaim: any, storageclass: any}
+    labels: {job: any, instance: any, namespace: any, persistentvolumeclaim: any, storageclass: any, volumename: any}
   - name: kube_pod_container_status_last_terminated_reason
     from: kube-state-metrics
     version: 2.20.0

@@ -45,7 +45,8 @@ pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
                 cases.last_mut().context("a series without an alert")?.series.push((complete(series), values.to_vec()));
             }
             [alert, severity, rest @ ..] => {
-                let span = |key: &str| rest.first().filter(|word| *word == key).map_or(Ok(0), |_| seconds(&rest[1]));
+                let span =
+                    |key: &str| rest.chunks(2).find(|pair| pair[0] == key).map_or(Ok(0), |pair| seconds(&pair[1]));
                 let (alert, severity) = (alert.clone(), severity.clone());
                 cases.push(Case {
                     alert,
@@ -99,9 +100,9 @@ impl Case {
             let scrapes = phases.iter().flat_map(|phase| (0..phase.seconds / interval).map(move |_| phase));
             for (phase, second) in scrapes.zip((0..).step_by(interval as usize)) {
                 let text = &values[phase.column as usize];
-                let value = if let Some(rate) = text.strip_prefix('+') {
+                let value = if let Some((start, rate)) = text.split_once('+') {
                     counter += rate.parse::<f64>()? * interval as f64 / 60.0;
-                    Some(counter)
+                    Some(counter + if start.is_empty() { 0.0 } else { start.parse()? })
                 } else if let Some(age) = text.strip_prefix("now-") {
                     Some(f64::from(second) - age.parse::<f64>()?)
                 } else {
