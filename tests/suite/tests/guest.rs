@@ -2,9 +2,11 @@
 //! cannot be opened at boot.
 
 mod coverage;
+mod datasets;
 mod disks;
 mod documents;
 mod install;
+mod libzetta;
 mod record;
 mod replication;
 mod snapshots;
