@@ -63,8 +63,8 @@ impl<'a> Names<'a> {
     fn ending(&self, disk: &Identity, number: fn(&Identity) -> Option<&str>) -> Option<String> {
         let own = number(disk)?;
         // A disk that was moved is remembered in its old slot, so only those that are connected can be its twins.
-        let twins = self.connected.iter().filter(|other| number(other) == Some(own));
-        if twins.into_iter().any(|other| !other.is_same(disk)) {
+        let mut twins = self.connected.iter().filter(|other| number(other) == Some(own));
+        if twins.any(|other| !other.is_same(disk)) {
             return None;
         }
         let others = self.connected.iter().chain(&self.remembered).filter_map(|other| number(other));
