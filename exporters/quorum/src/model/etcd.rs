@@ -20,10 +20,12 @@ pub struct EtcdInput {
 /// The log of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Log {
-    /// The index of the last committed entry. A follower's was read after the leader's, if it was lower at first.
+    /// The index of the last committed entry.
     pub index: u64,
     /// It has not reached the index that the longest log already had ten seconds before.
     pub is_stalled: bool,
+    /// The member answered a linearizable read. Equal indexes prove nothing while nothing is committed.
+    pub has_read: bool,
 }
 
 impl EtcdInput {
@@ -62,5 +64,5 @@ pub(super) fn voter_status(address: &str, named: Option<&str>, view: &ClusterVie
         // Its port for the other members may be blocked, and in an idle cluster no lag would ever show that.
         return VoterStatus::Unknown(Uncertainty::NotFollowing);
     }
-    if lag > 0 { VoterStatus::Unverified(Uncertainty::NotSeenInSync) } else { VoterStatus::Verified }
+    if log.has_read { VoterStatus::Verified } else { VoterStatus::Unverified(Uncertainty::NotSeenInSync) }
 }

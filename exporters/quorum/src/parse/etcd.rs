@@ -1,7 +1,7 @@
-//! etcd's gRPC API: the two requests that only read, and their responses (etcd `api/etcdserverpb/rpc.proto`, 3.4 to 3.7).
+//! etcd's gRPC API: the three requests that only read, and their responses (etcd `api/etcdserverpb/rpc.proto`, 3.4 to 3.7).
 //!
-//! The API can also read and write keys, change members and clear alarms. None of that can be sent by mistake: [`Request`] has
-//! two variants, and both have an empty message.
+//! The API can also return and write values, change members and clear alarms. None of that can be sent by mistake: [`Request`] has
+//! three variants, each with a fixed message.
 
 mod endpoint;
 mod protobuf;
@@ -15,18 +15,19 @@ use protobuf::{Value, fields};
 
 /// The largest response that is accepted: hundreds of members.
 pub const BODY_LIMIT: usize = 64 * 1024;
-/// The body of both requests: not compressed, and of length 0.
-pub const EMPTY_MESSAGE: [u8; 5] = [0; 5];
 /// The longest name, URL or version.
 const TEXT_LIMIT: usize = 300;
 
-/// The requests. A member answers each from memory, also without a quorum.
+/// The requests. A member answers the first two from memory, also without a quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
     /// The leader, the log and the alarms.
     Status,
     /// The members. A learner refuses it.
     MemberList,
+    /// Counts the key `health`, as a linearizable read. A member answers only after the leader has just heard from a quorum, and
+    /// it has all that was committed.
+    Read,
 }
 
 impl Request {
@@ -36,6 +37,17 @@ impl Request {
         match self {
             Request::Status => "/etcdserverpb.Maintenance/Status",
             Request::MemberList => "/etcdserverpb.Cluster/MemberList",
+            Request::Read => "/etcdserverpb.KV/Range",
+        }
+    }
+
+    /// The body: no compression, the length of the message, and the message.
+    #[must_use]
+    pub fn body(self) -> &'static [u8] {
+        match self {
+            Request::Status | Request::MemberList => &[0; 5],
+            // The fields `key` and `count_only`.
+            Request::Read => b"\0\0\0\0\x0a\x0a\x06health\x48\x01",
         }
     }
 }

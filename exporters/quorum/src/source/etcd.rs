@@ -26,8 +26,6 @@ use access::Access;
 use connection::{Answer, Link};
 use members::EtcdMember;
 
-/// A follower that lacks the leader's last entry is asked again this often, after this pause.
-const CATCH_UP: (u32, Duration) = (3, Duration::from_millis(100));
 /// A log that has grown proves a quorum for this long. Kubernetes writes every few seconds.
 const GROWTH_PROVES_QUORUM: Duration = Duration::from_secs(30);
 
@@ -36,8 +34,10 @@ const GROWTH_PROVES_QUORUM: Duration = Duration::from_secs(30);
 pub struct Round {
     /// The probe of each member.
     pub results: Vec<ProbeResult>,
-    /// What each member that answered says about itself, by address. A follower's index was read after the leader's.
+    /// What each member that answered says about itself, by address.
     pub statuses: BTreeMap<String, Status>,
+    /// The addresses of the members that answered a linearizable read.
+    pub have_read: BTreeSet<String>,
     /// The newest member list that was seen.
     pub members: Vec<EtcdMember>,
     /// The member that answers on the loopback interface, or did so last.
@@ -83,7 +83,6 @@ impl EtcdClient {
         let wanted = self.endpoints(access);
         answers.extend(self.ask(wanted.iter().filter(|one| !answers.contains_key(one)).cloned().collect(), access));
         self.links.retain(|endpoint, _| wanted.contains(endpoint));
-        self.wait_for_followers(&mut answers, access);
         self.check_access(&answers, access)?;
         self.check_reach(&answers, now)?;
         Ok(self.round(&answers, now))
@@ -127,29 +126,6 @@ impl EtcdClient {
     fn of_cluster<'a>(&self, answers: &'a Answers) -> impl Iterator<Item = &'a Answer> + use<'a> {
         let cluster = self.cluster;
         answers.values().flatten().filter(move |answer| Some(answer.status.cluster) == cluster)
-    }
-
-    /// A follower learns of a commit a moment after the leader.
-    fn wait_for_followers(&mut self, answers: &mut Answers, access: &Arc<Access>) {
-        let statuses = self.of_cluster(answers).map(|answer| &answer.status);
-        let leader = statuses.filter(|one| one.leader == Some(one.id)).max_by_key(|one| (one.term, one.index));
-        let Some((leader, index)) = leader.map(|status| (status.id, status.index)) else { return };
-        let is_behind =
-            |one: &Answer| one.status.leader == Some(leader) && one.status.id != leader && one.status.index < index;
-        for _ in 0..CATCH_UP.0 {
-            let behind = answers.iter().filter(|(_, answer)| answer.as_ref().is_ok_and(is_behind));
-            let behind: BTreeSet<Endpoint> = behind.map(|(endpoint, _)| endpoint.clone()).collect();
-            if behind.is_empty() {
-                return;
-            }
-            self.runtime.block_on(async { tokio::time::sleep(CATCH_UP.1).await });
-            for (endpoint, mut answer) in self.ask(behind, access) {
-                if let (Ok(new), Some(Ok(old))) = (&mut answer, answers.get(&endpoint)) {
-                    new.connect_times = new.connect_times.or(old.connect_times);
-                }
-                answers.insert(endpoint, answer);
-            }
-        }
     }
 
     /// Fails if nobody answers and that may be the fault of this exporter's settings. That is no lost quorum.
@@ -210,8 +186,13 @@ impl EtcdClient {
     }
 
     fn round(&mut self, answers: &Answers, now: Timestamp) -> Round {
-        let mut round =
-            Round { results: Vec::new(), statuses: BTreeMap::new(), members: self.members.clone(), local: self.local };
+        let mut round = Round {
+            results: Vec::new(),
+            statuses: BTreeMap::new(),
+            have_read: BTreeSet::new(),
+            members: self.members.clone(),
+            local: self.local,
+        };
         let mut before = std::mem::take(&mut self.counters);
         for member in &round.members {
             let (answer, address) = (self.answer_of(member, answers), member.endpoint.address());
@@ -220,6 +201,7 @@ impl EtcdClient {
                 Ok(answer) => drop(round.statuses.insert(address.clone(), answer.status.clone())),
                 Err(error) => counters.failures[error.kind as usize] += 1,
             }
+            round.have_read.extend(answer.as_ref().is_ok_and(|answer| answer.has_read).then(|| address.clone()));
             self.counters.insert(member.id, counters);
             let outcome = answer.map(|answer| self.peer_status(answer));
             round.results.push(ProbeResult { address, probed: now, outcome, counters });

@@ -1,7 +1,7 @@
 //! Reads bytes from everything that the role observes. Nothing here writes.
 //!
 //! - [`dqlite`]: probes every dqlite member with the three requests of [`crate::parse::wire`].
-//! - [`etcd`]: the same for etcd, with the two requests of [`crate::parse::etcd`].
+//! - [`etcd`]: the same for etcd, with the three requests of [`crate::parse::etcd`].
 //! - [`identity`]: the certificate and key for dqlite, read again when they are replaced.
 //! - [`raft`]: reads dqlite's data folder on this node.
 //! - [`microk8s`]: MicroK8s' files; [`node_files`] reads all of them, and what the kernel counts for its services.

@@ -7,14 +7,15 @@ fn etcd(voters: &str, learners: &str) -> TestCluster {
     let mut cluster = TestCluster::new(members(voters, learners, ""), 'b');
     cluster.0.local = LocalNode { address: Some(address('a')), locks: None, has_only_etcd: true };
     let logs = std::mem::take(&mut cluster.0.disks).into_keys();
-    cluster.0.etcd.logs = logs.map(|address| (address, Log { index: INDEX, is_stalled: false })).collect();
+    cluster.0.etcd.logs =
+        logs.map(|address| (address, Log { index: INDEX, is_stalled: false, has_read: true })).collect();
     learners.chars().for_each(|letter| cluster.answer(letter).members.clear());
     cluster
 }
 
 fn with_log(index: u64, is_stalled: bool) -> TestCluster {
     let mut cluster = etcd("abc", "");
-    cluster.0.etcd.logs.insert(address('c'), Log { index, is_stalled });
+    cluster.0.etcd.logs.insert(address('c'), Log { index, is_stalled, has_read: false });
     cluster
 }
 
@@ -37,8 +38,8 @@ fn a_learner_does_not_vote_and_replaces_nobody() {
 }
 
 #[test]
-fn a_voter_counts_for_a_stop_only_with_the_last_commit() {
-    assert_eq!(verdict(&with_log(INDEX + 2, false)), "ok 1 1 a+ b+ c+");
+fn a_voter_counts_for_a_stop_only_after_a_linearizable_read() {
+    assert_eq!(verdict(&with_log(INDEX, false)), "ok 1 1 a? b? c+");
     assert_eq!(verdict(&with_log(INDEX - 1, false)), "ok 1 1 a? b? c+");
     assert_eq!(verdict(&with_log(INDEX - 1, true)), "voter_lagging 0 0 a- b- c+");
     assert_eq!(verdict(&with_log(INDEX - 1024, false)), "voter_lagging 0 0 a- b- c+");

@@ -1,6 +1,6 @@
 //! What is known about etcd besides the probes of its members.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_service::Timestamp;
 
@@ -25,6 +25,8 @@ pub(crate) struct EtcdReadings {
     pub(crate) own: Option<String>,
     /// What the members said in the last round of probes, by address.
     pub(crate) statuses: BTreeMap<String, Status>,
+    /// Those of them that answered a linearizable read.
+    have_read: BTreeSet<String>,
     /// The authority and the client certificate.
     pub(crate) certificates: Option<Reading<Vec<(&'static str, Certificate)>>>,
 }
@@ -46,6 +48,7 @@ impl Readings {
             }
         }
         (self.etcd.members, self.etcd.statuses, self.etcd.own) = (round.members, round.statuses, own);
+        self.etcd.have_read = round.have_read;
         self.add_probes(now, round.results, config);
     }
 
@@ -56,13 +59,16 @@ impl Readings {
 
     /// The logs and alarms of the round of probes at `taken`. All members have the same alarms, but one that is behind has old ones.
     pub(super) fn etcd_input(&self, taken: Timestamp) -> EtcdInput {
-        let EtcdReadings { statuses, members, .. } = &self.etcd;
-        let log =
-            |status: &Status| Log { index: status.index, is_stalled: self.history.is_stalled(status.index, taken) };
+        let EtcdReadings { statuses, members, have_read, .. } = &self.etcd;
+        let log = |address: &String, status: &Status| Log {
+            has_read: have_read.contains(address),
+            index: status.index,
+            is_stalled: self.history.is_stalled(status.index, taken),
+        };
         let address = |id| members.iter().find(|member| member.id == id).map(|member| member.endpoint.address());
         let newest = statuses.values().max_by_key(|status| (status.index, status.alarms.len()));
         EtcdInput {
-            logs: statuses.iter().map(|(address, status)| (address.clone(), log(status))).collect(),
+            logs: statuses.iter().map(|(address, status)| (address.clone(), log(address, status))).collect(),
             alarms: newest.iter().flat_map(|status| &status.alarms).map(|(alarm, id)| (*alarm, address(*id))).collect(),
         }
     }

@@ -45,7 +45,7 @@ fn values(role: &TestRole, second: u64, series: &[&str]) -> String {
 const VERDICT: [&str; 4] = ["quorum_voters", "quorum_margin", "quorum_leader_confirmed", "quorum_ha"];
 
 #[test]
-fn all_members_are_found_from_one_with_two_requests() {
+fn all_members_are_found_from_one_with_three_requests() {
     let machine = Machine::new();
     let role = machine.start();
     assert_eq!(values(&role, 0, &VERDICT), "3 1 1 1");
@@ -55,7 +55,7 @@ fn all_members_are_found_from_one_with_two_requests() {
         "1 1 500"
     );
     assert_eq!(values(&role, 6, &["quorum_ha_reported", "quorum_standby_shortage"]), "- -");
-    let paths = ["/etcdserverpb.Cluster/MemberList", "/etcdserverpb.Maintenance/Status"];
+    let paths = ["/etcdserverpb.Cluster/MemberList", "/etcdserverpb.KV/Range", "/etcdserverpb.Maintenance/Status"];
     assert_eq!(machine.state().paths, paths.map(str::to_owned).into());
     let sources: Vec<_> = Arc::clone(&role.role).polls().iter().map(|poll| poll.source).collect();
     assert_eq!(sources, [ETCD_POLL, EXPORTERS_POLL]);
@@ -128,6 +128,21 @@ fn a_member_counts_only_if_it_answers_itself_and_in_this_cluster() {
         change(&mut machine.state());
         assert_eq!(values(&machine.start(), 0, &VERDICT), "3 0 1 0", "{number}");
     }
+}
+
+/// Until its election timeout it names the leader, and without writes its log is as long as the others.
+#[test]
+fn a_voter_that_was_just_cut_off_from_its_peers_is_not_verified() {
+    let machine = Machine::new();
+    let role = machine.start();
+    let verified = |second| {
+        role.run(ETCD_POLL, at(second)).unwrap();
+        let assessment = role.role.shared.assessment().unwrap();
+        assessment.status.voters.iter().map(|(_, status)| status.is_verified()).collect::<Vec<_>>()
+    };
+    assert_eq!(verified(0), [true; 3]);
+    machine.state().cut_off = [2].into();
+    assert_eq!(verified(3), [true, true, false]);
 }
 
 #[test]

@@ -19,6 +19,8 @@ pub(super) struct State {
     pub(super) statuses: Vec<Status>,
     /// Members that close every connection.
     pub(super) dead: BTreeSet<usize>,
+    /// Members that cannot confirm a read with the leader.
+    pub(super) cut_off: BTreeSet<usize>,
     /// The gRPC status with which all requests are refused.
     pub(super) refusal: Option<&'static str>,
     /// The paths of all requests.
@@ -34,6 +36,9 @@ impl State {
             Some(code) => (code, Vec::new()),
             None if path == Request::Status.path() => ("0", encode_status(status)),
             None if status.is_learner => ("9", Vec::new()),
+            None if path == Request::Read.path() => {
+                (if self.cut_off.contains(&number) { "14" } else { "0" }, vec![0; 5])
+            }
             None => ("0", encode_members(&self.members)),
         })
     }

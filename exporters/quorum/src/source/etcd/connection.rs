@@ -13,7 +13,7 @@ use tokio::time::{Instant, timeout};
 use tokio_rustls::TlsConnector;
 
 use super::access::Access;
-use crate::parse::etcd::{self, BODY_LIMIT, EMPTY_MESSAGE, Endpoint, ListedMember, Request, Status};
+use crate::parse::etcd::{self, BODY_LIMIT, Endpoint, ListedMember, Request, Status};
 use crate::parse::wire;
 use crate::source::dqlite::{ConnectTimes, Lookup, PeerFailure, ProbeError, Resolver, Step, Timeouts, connect_first};
 
@@ -28,6 +28,8 @@ pub(super) struct Answer {
     pub(super) status: Status,
     /// Empty on a learner.
     pub(super) members: Vec<ListedMember>,
+    /// Whether it answered [`Request::Read`].
+    pub(super) has_read: bool,
     pub(super) min_rtt: Duration,
     pub(super) max_rtt: Duration,
     /// `None` if the connection was kept.
@@ -75,7 +77,7 @@ impl Link {
         Ok(Answer { connect_times: Some(times), ..self.ask(connection, endpoint, timeouts.request).await? })
     }
 
-    /// The connection is kept if all requests succeed.
+    /// The connection is kept if the member tells its status and the members.
     async fn ask(
         &mut self,
         connection: Connection,
@@ -87,8 +89,18 @@ impl Link {
             true => (Vec::new(), first),
             false => connection.send(Request::MemberList, endpoint, limit, etcd::members).await?,
         };
+        // A member that is cut off from the others names its leader until the election timeout, five seconds with k3s.
+        let may_read = status.leader.is_some() && !status.is_learner;
+        let has_read = may_read && connection.send(Request::Read, endpoint, limit, |_| Ok(())).await.is_ok();
         self.connection = Some(connection);
-        Ok(Answer { status, members, min_rtt: first.min(second), max_rtt: first.max(second), connect_times: None })
+        Ok(Answer {
+            status,
+            members,
+            has_read,
+            min_rtt: first.min(second),
+            max_rtt: first.max(second),
+            connect_times: None,
+        })
     }
 }
 
@@ -128,7 +140,7 @@ impl Connection {
         decode: fn(&[u8]) -> Result<T, etcd::Malformed>,
     ) -> Result<(T, Duration), ProbeError> {
         let step = Step::Request(match request {
-            Request::Status => wire::Request::Leader,
+            Request::Status | Request::Read => wire::Request::Leader,
             Request::MemberList => wire::Request::Cluster,
         });
         let began = Instant::now();
@@ -144,7 +156,7 @@ impl Connection {
         let mut sender = self.sender.clone().ready().await.map_err(broken)?;
         let (response, mut sending) =
             sender.send_request(head.map_err(|error| invalid(step, error))?, false).map_err(broken)?;
-        sending.send_data(Bytes::from_static(&EMPTY_MESSAGE), true).map_err(broken)?;
+        sending.send_data(Bytes::from_static(request.body()), true).map_err(broken)?;
         let (head, mut receiving) = response.await.map_err(broken)?.into_parts();
         let mut body = Vec::new();
         while let Some(part) = receiving.data().await.transpose().map_err(broken)? {
