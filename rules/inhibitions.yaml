@@ -88,6 +88,20 @@ inhibit_rules:
   - source_matchers: [alertname="StoreFrozen"]
     target_matchers: [alertname=~"QuorumNoTolerance|HaStatusLies|Voter.*|StoreDiskLow"]
     equal: [cluster]
+  # Kubernetes is not ready without its datastore.
+  - source_matchers: [alertname=~"QuorumLost|StoreFrozen|EtcdAlarm"]
+    target_matchers: [alertname=~"KubernetesDown|ApiServerDown"]
+    equal: [cluster]
+  - source_matchers: [alertname="KubernetesDown"]
+    target_matchers: [alertname="ApiServerDown"]
+    equal: [cluster]
+  # The kubelet is in the same process as the API server.
+  - source_matchers: [alertname="ApiServerDown"]
+    target_matchers: [alertname="KubeNodeDown"]
+    equal: [instance]
+  - source_matchers: [alertname="VersionSkewUnsupported"]
+    target_matchers: [alertname="UpgradeUnfinished"]
+    equal: [cluster]
   # One voter is down: one line says so, with its name and what not to do.
   - source_matchers: [alertname="QuorumNoTolerance"]
     target_matchers: [alertname=~"HaStatusLies|Voter.*|DomainNotTolerated"]

@@ -109,6 +109,44 @@ rows:
           - {of: instance, as: Host}
           - {of: source, as: List of}
 
+  - row: Kubernetes
+    panels:
+      - kind: table
+        title: API servers and Nodes
+        about: A worker has no API server. Without one that is ready, the Nodes cannot be listed.
+        size: [14, 7]
+        by: [cluster, node]
+        known: "quorum_kubernetes_info{@}"
+        ask:
+          - {expr: "max by (cluster, node) (quorum_kubernetes_node_ready{@})"}
+          - expr: >-
+              max by (cluster, node) (quorum_api_server_ready{@})
+              or 2 * group by (cluster, node) (quorum_kubernetes_info{@,duty!="control_plane"})
+          - {expr: "topk by (cluster, node) (1, count by (cluster, node, duty, version) (quorum_kubernetes_info{@}))"}
+          - {expr: "min by (cluster, node) (quorum_kubernetes_version_supported{@})"}
+        columns:
+          - {of: A, as: Node ready, words: {0: "NO red", 1: "yes green"}}
+          - {of: node, as: Node}
+          - {of: B, as: API server, words: {0: "NOT READY red", 1: "ready green", 2: "none blue"}}
+          - {of: version, as: Version}
+          - {of: D, as: Supported, words: {0: "NO orange", 1: "yes green"}}
+          - {of: duty, as: Duty}
+          - {of: cluster, as: Cluster}
+      - kind: table
+        title: Nodes beside members
+        about: Whether the Nodes agree with the member list, and their role labels with what they do.
+        size: [10, 7]
+        by: [cluster, node]
+        known: "quorum_kubernetes_info{@}"
+        ask:
+          - {expr: "min by (cluster, node) (quorum_kubernetes_node_matches{@})"}
+          - {expr: "min by (cluster, node) (quorum_kubernetes_labels_ok{@})"}
+        columns:
+          - {of: A, as: Lists agree, words: {0: "NO orange", 1: "yes green"}}
+          - {of: node, as: Node}
+          - {of: B, as: Role labels, words: {0: "WRONG orange", 1: "right green"}}
+          - {of: cluster, as: Cluster}
+
   - row: Votes and leader
     panels:
       - kind: lines

@@ -30,6 +30,8 @@ pub struct Settings {
     pub only_certificate: Option<Vec<u8>>,
     /// Accepts every certificate. Only for a protocol that authenticates and encrypts its messages itself.
     pub any_certificate: bool,
+    /// The name that the certificate of a server must have, in place of the host of the URL.
+    pub server_name: Option<String>,
     /// The client certificate, for servers that ask for one.
     pub identity: Option<Identity>,
     /// Allows `http://` to this machine: 127.0.0.0/8, `::1` and `localhost`.
@@ -54,6 +56,7 @@ impl Default for Settings {
             extra_roots: None,
             only_certificate: None,
             any_certificate: false,
+            server_name: None,
             identity: None,
             plain_loopback: false,
             plain_local: false,

@@ -37,7 +37,11 @@ impl fmt::Debug for Identity {
 
 /// TLS 1.2 and 1.3 with ring. Trusts the root certificates of Mozilla and of the system, and additional ones.
 #[derive(Clone, Debug)]
-pub struct Tls(Arc<ClientConfig>);
+pub struct Tls {
+    config: Arc<ClientConfig>,
+    /// As in [`Settings`].
+    server_name: Option<String>,
+}
 
 impl Tls {
     /// TLS for another protocol than HTTP. `extra_roots` is as in [`Settings`].
@@ -45,7 +49,7 @@ impl Tls {
     /// # Errors
     /// `unusable`: there is no certificate in `extra_roots`, or an invalid one.
     pub fn new(extra_roots: Option<&[u8]>) -> Result<Tls, Error> {
-        Ok(Tls(Arc::new(config(Trusted::also(extra_roots)?, None)?)))
+        Ok(Tls { config: Arc::new(config(Trusted::also(extra_roots)?, None)?), server_name: None })
     }
 
     pub(crate) fn for_http(settings: &Settings) -> Result<Tls, Error> {
@@ -54,12 +58,12 @@ impl Tls {
         let trusted = settings.only_certificate.as_deref().map_or(Ok(usual), Trusted::only)?;
         let mut config = config(trusted, settings.identity.as_ref())?;
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
-        Ok(Tls(Arc::new(config)))
+        Ok(Tls { config: Arc::new(config), server_name: settings.server_name.clone() })
     }
 
     /// For one connection, whose certificate is put into `seen`.
     pub(crate) fn accepting_any(seen: Arc<OnceLock<Vec<u8>>>) -> Result<Tls, Error> {
-        Ok(Tls(Arc::new(config(Trusted::Probe(seen), None)?)))
+        Ok(Tls { config: Arc::new(config(Trusted::Probe(seen), None)?), server_name: None })
     }
 
     /// Encrypts a connection to `host`. The caller sets the deadline.
@@ -71,10 +75,11 @@ impl Tls {
         host: &str,
         stream: S,
     ) -> Result<TlsStream<S>, Error> {
+        let host = self.server_name.as_deref().unwrap_or(host);
         let name =
             ServerName::try_from(host.to_owned()).map_err(|_| Error::unusable("this is not a valid host name"))?;
         trust::read_system().await;
-        TlsConnector::from(Arc::clone(&self.0)).connect(name, stream).await.map_err(|error| broken(&error))
+        TlsConnector::from(Arc::clone(&self.config)).connect(name, stream).await.map_err(|error| broken(&error))
     }
 }
 

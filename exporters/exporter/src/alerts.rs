@@ -10,8 +10,11 @@ use crate::registry::ROLES;
 const SHARED: &str = include_str!("../../../rules/essential/watching.yaml");
 
 /// Further files of roles that have more than one.
-const FURTHER: &[&str] =
-    &[include_str!("../../../rules/essential/zfs-io.yaml"), include_str!("../../../rules/essential/datasets.yaml")];
+const FURTHER: &[&str] = &[
+    include_str!("../../../rules/essential/zfs-io.yaml"),
+    include_str!("../../../rules/essential/datasets.yaml"),
+    include_str!("../../../rules/essential/microk8s.yaml"),
+];
 
 /// The rule files that are on by default: those of every role, and the shared one.
 fn rules() -> impl Iterator<Item = &'static str> {

@@ -1,10 +1,11 @@
 //! The command line: verbs, flags and the text of `--help`.
 
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 use gjallarhorn_release::{Destination, VERSION};
-use gjallarhorn_service::config::config_file;
+use gjallarhorn_service::config::{self, Span, config_file};
 use gjallarhorn_service::log;
 
 use crate::catalog;
@@ -152,9 +153,12 @@ pub(crate) enum Verb {
         /// The node: its host name, address or member id
         #[arg(value_name = "NODE")]
         node: String,
-        /// Ask again every 5 s until the answer is yes, for up to 30 minutes
+        /// Ask again every 5 s until the answer is yes
         #[arg(long)]
         wait: bool,
+        /// How long to wait, such as 90s or 15m
+        #[arg(long, value_name = "TIME", default_value = "30m", requires = "wait", value_parser = timeout)]
+        timeout: Duration,
     },
     /// Set up the service on this host: the rights that its roles need, and the backups to watch
     ///
@@ -184,4 +188,10 @@ pub(crate) enum Verb {
     },
     /// Print the manual page
     Man,
+}
+
+/// Reads a time as in the configuration file.
+fn timeout(text: &str) -> Result<Duration, String> {
+    let span = config::parse::<Span<1, 86_400>>("--timeout", text);
+    span.map(Span::get).map_err(|_| "expected a time from 1s to 24h, such as 90s or 15m".to_owned())
 }

@@ -45,7 +45,7 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         Verb::Discover { role } => discover::run(&options, paths, role.as_deref()),
         Verb::Families { format } => families::run(&options, format),
         Verb::Explain { role } => explain::run(&options, paths, role.as_deref()),
-        Verb::SafeToStop { node, wait } => safe_to_stop::run(&options, paths, &node, wait),
+        Verb::SafeToStop { node, wait, timeout } => safe_to_stop::run(&options, paths, &node, wait.then_some(timeout)),
         Verb::Record { file } => record::run(&options, paths, &file),
         Verb::Run(job) => run::run(&options, &job),
         Verb::Setup(flags) => setup::run(&options, paths, &flags),

@@ -44,6 +44,8 @@ pub struct Config {
     pub nodes: BTreeMap<String, String>,
     /// The other nodes' exporters. By default they are found from the member list.
     pub exporters: Exporters,
+    /// `false`: Kubernetes is not asked, and `safe-to-stop` looks only at the datastore.
+    pub kubernetes: bool,
     /// Where etcd is. By default it is found from the files of MicroK8s, k3s or kubeadm.
     #[serde(deserialize_with = "complete")]
     pub etcd: Option<Etcd>,
@@ -128,6 +130,7 @@ impl Default for Config {
             nodes: BTreeMap::new(),
             exporters: Exporters::default(),
             etcd: None,
+            kubernetes: true,
         }
     }
 }

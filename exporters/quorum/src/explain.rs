@@ -2,6 +2,7 @@
 //! may be stopped; then its members, and the sources with their state.
 
 mod etcd;
+mod kubernetes;
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -14,7 +15,9 @@ use crate::model::cluster_view::Comparison;
 use crate::model::{ClusterStatus, NodeKind, Peer};
 use crate::parse::wire::Role;
 use crate::role::readings::Assessment;
-use crate::role::{DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
+use crate::role::{
+    DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, KUBERNETES_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock,
+};
 
 pub(crate) fn text(shared: &Shared, now: Timestamp) -> String {
     let mut out = String::new();
@@ -25,6 +28,7 @@ pub(crate) fn text(shared: &Shared, now: Timestamp) -> String {
         Some(assessment) => {
             summary(&assessment, &shared.config.cluster, now, &mut out);
             members(shared, &assessment, now, &mut out);
+            kubernetes::section(&assessment, &mut out);
             safe_to_stop(&assessment.status, &mut out);
         }
         None => out.push_str("Nothing has been checked yet.\n"),
@@ -261,6 +265,7 @@ fn sources(shared: &Shared, now: Timestamp, out: &mut String) {
     let backend = shared.microk8s.backend();
     let backend = backend.display();
     let kind = lock(&shared.readings).kind();
+    let asks_kubernetes = lock(&shared.readings).asks_kubernetes(&shared.config);
     for row in shared.results.health(now) {
         let about = match row.source {
             DQLITE_POLL | RAFT_POLL if kind != NodeKind::Dqlite => continue,
@@ -271,6 +276,7 @@ fn sources(shared: &Shared, now: Timestamp, out: &mut String) {
             MICROK8S_POLL => "MicroK8s' files".to_owned(),
             SNAPD_POLL => "snapd, for the channel of MicroK8s".to_owned(),
             EXPORTERS_POLL => "the other nodes' exporters".to_owned(),
+            KUBERNETES_POLL if asks_kubernetes => "the API servers, as kube-proxy".to_owned(),
             _ => continue,
         };
         if !row.item.is_empty() && row.state == "ok" {

@@ -11,8 +11,8 @@
 use gjallarhorn_metrics::families;
 
 use crate::labels::{
-    Authority, BACKENDS, CERTIFICATES, DownCause, HaReason, IDENTITY_CHECKS, PHASES, RESOURCES, ROLES, SERVICES,
-    SegmentState,
+    ApiFault, Authority, BACKENDS, CERTIFICATES, DownCause, Duty, HaReason, IDENTITY_CHECKS, Mismatch, PHASES,
+    RESOURCES, ROLES, SERVICES, SegmentState,
 };
 use crate::parse::etcd::Alarm;
 use crate::parse::files::Lock;
@@ -106,7 +106,7 @@ families! {
     /// configured.
     pub DOMAIN_LOSS_TOLERABLE = gauge "quorum_domain_loss_tolerable" None [cluster, backend: BACKENDS];
 
-    /// 1 if the node may be stopped and the cluster still commits, 0 if not, no sample if that cannot be told.
+    /// 1 if the cluster still commits without the node and Kubernetes runs on the others, 0 if not, no sample if that cannot be told.
     pub SAFE_TO_STOP = gauge "quorum_safe_to_stop" None [cluster, backend: BACKENDS, node, member];
     /// 1 if a node may join, leave or be upgraded: every voter works and a leader is confirmed; no sample if that
     /// cannot be told.
@@ -154,6 +154,29 @@ families! {
         [cluster, backend: BACKENDS, file: CERTIFICATES];
     /// SHA-256 fingerprint of the certificate that all nodes of the cluster share: dqlite's, or etcd's authority.
     pub CERTIFICATE_INFO = gauge "quorum_certificate_info" None [cluster, backend: BACKENDS, fingerprint];
+
+    /// 1 if the API server of Kubernetes on the node is ready; no sample if it cannot be asked.
+    pub API_SERVER_READY = gauge "quorum_api_server_ready" None [cluster, backend: BACKENDS, node];
+    /// Why the API server on the node is not ready.
+    pub API_SERVER_FAULT = gauge "quorum_api_server_fault" None [cluster, backend: BACKENDS, node, reason: ApiFault::WORDS];
+    /// The members and the Nodes of Kubernetes: what each does, and the version of its MicroK8s or else of its kubelet.
+    pub KUBERNETES_INFO = gauge "quorum_kubernetes_info" None [cluster, backend: BACKENDS, node, duty: Duty::WORDS, version];
+    /// The minor version of Kubernetes on the node: 32 for v1.32.3.
+    pub KUBERNETES_MINOR_VERSION = gauge "quorum_kubernetes_minor_version" None [cluster, backend: BACKENDS, node];
+    /// 1 if Kubernetes supports the version on the node beside those of the control plane.
+    pub KUBERNETES_VERSION_SUPPORTED = gauge "quorum_kubernetes_version_supported" None [cluster, backend: BACKENDS, node];
+    /// 1 if its Node is ready; no sample if it has none, or no API server is ready.
+    pub KUBERNETES_NODE_READY = gauge "quorum_kubernetes_node_ready" None [cluster, backend: BACKENDS, node];
+    /// 1 if the member list and the Nodes agree about the node; no sample if that cannot be told.
+    pub KUBERNETES_NODE_MATCHES = gauge "quorum_kubernetes_node_matches" None [cluster, backend: BACKENDS, node];
+    /// How the member list and the Nodes disagree about the node.
+    pub KUBERNETES_NODE_MISMATCH = gauge "quorum_kubernetes_node_mismatch" None
+        [cluster, backend: BACKENDS, node, reason: Mismatch::WORDS];
+    /// 1 if no role label of its Node contradicts what the node does.
+    pub KUBERNETES_LABELS_OK = gauge "quorum_kubernetes_labels_ok" None [cluster, backend: BACKENDS, node];
+    /// A role label that contradicts what the node does. `object` is the name of its Node.
+    pub KUBERNETES_WRONG_LABEL = gauge "quorum_kubernetes_wrong_label" None
+        [cluster, backend: BACKENDS, node, duty: Duty::WORDS, object, label];
 
     /// 1 if this lock file of MicroK8s exists.
     pub LOCK = gauge "microk8s_lock" None [cluster, backend: BACKENDS, lock: Lock::WORDS];

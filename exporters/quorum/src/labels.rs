@@ -148,3 +148,56 @@ label_values! {
         Closed = "closed",
     }
 }
+
+label_values! {
+    /// Why an API server of Kubernetes is not ready.
+    pub enum ApiFault {
+        /// No connection can be made to it.
+        Down = "down",
+        /// It does not respond in time.
+        Timeout = "timeout",
+        /// It says that it cannot use its datastore.
+        NoDatastore = "no_datastore",
+        /// It says that another of its checks fails.
+        NotReady = "not_ready",
+    }
+}
+
+impl ApiFault {
+    /// The fault as the predicate of a sentence.
+    #[must_use]
+    pub fn describe(self) -> &'static str {
+        match self {
+            ApiFault::Down => "does not run",
+            ApiFault::Timeout => "does not respond",
+            ApiFault::NoDatastore => "cannot use the datastore",
+            ApiFault::NotReady => "is not ready",
+        }
+    }
+}
+
+label_values! {
+    /// What a node does in the cluster, whatever its labels say.
+    pub enum Duty {
+        /// It has an API server.
+        ControlPlane = "control_plane",
+        /// It only runs pods.
+        Worker = "worker",
+        /// It is a Node with MicroK8s' label of the control plane, but no member of dqlite.
+        NoMember = "no_member",
+        /// It is a Node that is not ready, and whose address another Node has.
+        LeftOver = "left_over",
+    }
+}
+
+label_values! {
+    /// How members and Nodes disagree.
+    pub enum Mismatch {
+        /// A member has no Node.
+        NoNode = "no_node",
+        /// A Node of the control plane is no member.
+        NoMember = "no_member",
+        /// A Node is left from an earlier name of a host.
+        LeftOver = "left_over",
+    }
+}

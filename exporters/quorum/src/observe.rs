@@ -1,6 +1,7 @@
 //! From what is known to samples, through the family table. Pure; an unknown value is no sample.
 
 mod etcd;
+mod kubernetes;
 
 use std::time::Duration;
 
@@ -18,6 +19,7 @@ use crate::source::dqlite::{PeerFailure, ProbeResult};
 use crate::source::node_files::{NodeFiles, ServiceUsage};
 use crate::source::raft::Store;
 pub(crate) use etcd::etcd;
+pub(crate) use kubernetes::kubernetes;
 
 /// The most series that one group of samples may have: enough for a hundred peers.
 const SERIES_LIMIT: usize = 20_000;

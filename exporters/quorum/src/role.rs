@@ -49,6 +49,8 @@ pub const MICROK8S_POLL: &str = "microk8s";
 pub const SNAPD_POLL: &str = "snapd";
 /// The poll that fetches the reports of the other nodes' exporters.
 pub const EXPORTERS_POLL: &str = "exporters";
+/// The poll that asks the API servers of Kubernetes.
+pub const KUBERNETES_POLL: &str = "kubernetes";
 
 /// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. A member that hangs takes
 /// two, an exporter that probes it before it reports takes four, and a round that is already running comes on top.
@@ -99,6 +101,7 @@ impl Quorum {
         let name = only_etcd.filter(|_| config.cluster == Config::default().cluster);
         let mut polls = if only_etcd.is_some() { vec![ETCD_POLL] } else { vec![DQLITE_POLL, RAFT_POLL, ETCD_POLL] };
         polls.extend(config.exporters.is_on().then_some(EXPORTERS_POLL));
+        polls.extend((config.kubernetes && only_etcd.is_none()).then_some(KUBERNETES_POLL));
         let shared = Shared {
             config: Config { cluster: name.unwrap_or(&config.cluster).to_owned(), ..config.clone() },
             root: root.to_owned(),
@@ -211,6 +214,8 @@ impl Shared {
         let channel = channel
             .map(|reading| (reading.taken, observe::channel(&reading.value, [cluster, readings.kind().backend()])));
         put(SNAPD_POLL, "", channel);
+        let asked = readings.kubernetes.taken();
+        put(KUBERNETES_POLL, "", asked.map(|taken| (taken, observe::kubernetes(&assessment, cluster))));
         drop(readings);
         *lock(&self.assessment) = Some(assessment);
     }

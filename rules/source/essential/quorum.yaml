@@ -39,6 +39,9 @@ groups:
       # In a text: whether every voter is seen to be able to write. Then it may be Kubernetes that has stopped writing.
       all_writable: >-
         query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} ${without_separate})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)
+      # In a text: whether an API server is ready, or says that its datastore is not.
+      kubernetes_runs: >-
+        query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) ${without_separate}` $labels.cluster $labels.cluster)
       without_separate: unless on (job, instance) ${separate}
       # In a text: the nodes on which the certificate of the alert ends soon.
       expiring: >-
@@ -458,6 +461,13 @@ groups:
           ${log_growth} == 0
           and on (cluster)
           max by (cluster) (quorum_leader_confirmed) == 1
+          # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
+          unless on (cluster) (
+            max by (cluster) (quorum_api_server_ready ${without_separate}) == 0
+            and on (cluster) quorum_api_server_fault{reason="down"}
+            and on (cluster) max by (cluster) (quorum_margin ${without_separate}) >= 0
+            unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
+          )
         while: ${log_growth} == 0
         identity: [cluster]
         healthy: ${log_growth} > 0
@@ -468,7 +478,8 @@ groups:
             {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             {{ $labels.cluster }}:
             {{- if ${etcd} }} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs
-            {{- else if and (not $behind) (${all_writable}) }} nothing is stored, although all voters have space. Check that Kubernetes runs
+            {{- else if and (not $behind) (${all_writable}) }} nothing is stored, although all voters have space.
+            {{- if ${kubernetes_runs} }} Look for a slow disk{{ else }} Check that Kubernetes runs{{ end }}
             {{- else }} datastore accepts no writes, the Kubernetes API hangs.
             {{- with $behind }} Restart MicroK8s on {{ (first .).Labels.node }}{{ else }} Check voters for a full disk{{ end }}{{ end }}
           over: >-
@@ -477,12 +488,14 @@ groups:
             {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer
             stores the last write, most often since its disk was full for a moment.
-            {{- else }}{{ if ${all_writable} -}}
+            {{- else }}{{ if and (${all_writable}) (${kubernetes_runs}) -}}
+            On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
+            {{- else if ${all_writable} -}}
             On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.
             {{- else -}}
             {{ if ${etcd} }}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}
             Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{ end }}
             {{- end }}{{ end }}
           description: >-
-            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if or (${etcd}) (${all_writable}) }}, or Kubernetes does not run{{ end }}.
+            The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{ if and (or (${etcd}) (${all_writable})) (not (${kubernetes_runs})) }}, or Kubernetes does not run{{ end }}.
           runbook_url: /runbooks/StoreFrozen

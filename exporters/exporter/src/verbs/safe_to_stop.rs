@@ -10,6 +10,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use gjallarhorn_service::http::{Head, HeaderMap, Method};
 use gjallarhorn_service::roles::Roles;
+use gjallarhorn_service::text::span;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, runtime};
 use serde::Deserialize;
 
@@ -35,21 +36,18 @@ struct Reply {
 
 /// The time between two requests with `--wait`.
 const WAIT_INTERVAL: Duration = Duration::from_secs(5);
-/// The longest time to wait with `--wait`.
-const WAIT_TIMEOUT: Duration = Duration::from_secs(30 * 60);
 
-pub(super) fn run(options: &Options, paths: &Paths, node: &str, wait: bool) -> anyhow::Result<ExitCode> {
+/// `wait` is the longest time to wait for a yes.
+pub(super) fn run(options: &Options, paths: &Paths, node: &str, wait: Option<Duration>) -> anyhow::Result<ExitCode> {
     let path = format!("/v1/safe-to-stop?node={}", encoded(node));
     let began = Timestamp::now();
     let mut logged = false;
     let reply = until_yes(
         || ask(options, paths, &path),
         |reply| {
-            if !wait || began.elapsed() >= WAIT_TIMEOUT {
-                return Ok(false);
-            }
+            let Some(timeout) = wait.filter(|timeout| began.elapsed() < *timeout) else { return Ok(false) };
             if !std::mem::replace(&mut logged, true) {
-                tracing::warn!(answer = reply.sentence, "waiting for a yes, for up to 30 minutes");
+                tracing::warn!(answer = reply.sentence, timeout = span(timeout), "waiting for a yes");
             }
             pause()
         },

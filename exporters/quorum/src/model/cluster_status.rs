@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::cluster_view::{ClusterView, quorum_size};
 use super::input::{Input, Member};
+use super::kubernetes::Machine;
 use super::voter_status::{Uncertainty, VoterFault, VoterStatus};
 use crate::labels::HaReason;
 use crate::parse::files::Lock;
@@ -30,6 +31,8 @@ pub struct ClusterStatus {
     pub failure_domains: Option<FailureDomains>,
     /// The names of the nodes that are known to be workers.
     pub workers: Vec<String>,
+    /// The members and the Nodes of Kubernetes; empty if Kubernetes is not asked.
+    pub machines: Vec<Machine>,
     /// The first reason why one more failure is not survived.
     pub ha_reason: HaReason,
     /// For each node whether it may be stopped.
@@ -43,7 +46,7 @@ pub struct ClusterStatus {
 pub enum SafeToStop {
     /// The cluster still commits without it.
     Yes,
-    /// The cluster does not commit without it.
+    /// The cluster does not commit without it, or Kubernetes is not back on another node.
     No,
     /// It is not known; the sentence says why.
     CannotTell,
@@ -121,6 +124,7 @@ impl ClusterStatus {
             failure_domains: failure_domains(&voters, input),
             ha_reason: HaReason::Unreachable,
             workers: Vec::new(),
+            machines: Vec::new(),
             advice: Vec::new(),
             safe_to_change: None,
             view,

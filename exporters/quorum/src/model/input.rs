@@ -5,6 +5,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use super::etcd::EtcdInput;
+use super::kubernetes::Kubernetes;
 use super::node_kind::NodeKind;
 use super::node_names::NodeNames;
 use crate::labels::DownCause;
@@ -140,6 +141,8 @@ pub struct Input {
     pub down_causes: BTreeMap<String, DownCause>,
     /// The workers by their names in lower case, each with its address if that is known.
     pub workers: BTreeMap<String, Option<IpAddr>>,
+    /// What is known of Kubernetes; `None` if it is not asked.
+    pub kubernetes: Option<Kubernetes>,
     /// What the other exporters can reach.
     pub reachability: Vec<Reachability>,
     /// Members whose stop was approved and that were not seen down since, with the time since the approval.

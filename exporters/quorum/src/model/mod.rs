@@ -7,6 +7,7 @@
 //! - [`cluster_status`]: quorum, margin, tolerable failures, and why one more failure is not survived.
 //! - [`safe_to_stop`]: which node may be stopped.
 //! - [`etcd`]: what is different with etcd.
+//! - [`kubernetes`]: its API servers and Nodes beside the members.
 //! - [`history`]: what only time shows: elections, time without a leader, a log that does not grow.
 //!
 //! Nothing is guessed. "Yes, it may be stopped" needs voters that are verified to write. "No" needs voters that are
@@ -17,6 +18,7 @@ pub mod cluster_view;
 pub mod etcd;
 pub mod history;
 pub mod input;
+pub mod kubernetes;
 pub mod node_kind;
 pub mod node_names;
 pub mod safe_to_stop;
@@ -37,6 +39,7 @@ pub fn assess(input: &Input) -> ClusterStatus {
     cluster.advice = safe_to_stop::advise_all(&cluster, input);
     cluster.safe_to_change = safe_to_stop::safe_to_change(&cluster, input);
     workers::add(&mut cluster, input);
+    kubernetes::add(&mut cluster, input);
     cluster
 }
 

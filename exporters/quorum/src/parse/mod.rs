@@ -8,6 +8,7 @@ pub mod certificate;
 pub mod cgroup;
 pub mod etcd;
 pub mod files;
+pub mod kubernetes;
 pub mod raft;
 pub mod snapd;
 pub mod wire;

@@ -23,7 +23,7 @@ pub(super) struct StopResponse {
     exit_code: u8,
     /// The answer and its reason in one sentence.
     sentence: String,
-    /// If the answer is yes: the address of the member that may be stopped.
+    /// If the answer is yes: the address of the member that may be stopped, or the name of the worker.
     #[serde(skip)]
     pub(super) approved: Option<String>,
 }
@@ -81,7 +81,8 @@ pub(super) fn safe_to_stop(node: &str, assessment: &Assessment, now: Timestamp, 
         is_meant && assessment.status.workers.contains(&one.node)
     };
     if let Some(worker) = advice.iter().find(is_worker) {
-        return StopResponse::new(node, worker.safe_to_stop, worker.sentence.clone());
+        let approved = (worker.safe_to_stop == SafeToStop::Yes).then(|| worker.node.clone());
+        return StopResponse { approved, ..StopResponse::new(node, worker.safe_to_stop, worker.sentence.clone()) };
     }
     match input.local.kind() {
         NodeKind::Dqlite | NodeKind::Etcd => {}

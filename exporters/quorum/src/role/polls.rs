@@ -2,6 +2,7 @@
 
 mod etcd;
 mod exporters;
+mod kubernetes;
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -49,6 +50,7 @@ pub(crate) fn all(shared: &Arc<Shared>) -> Vec<Poll> {
         Poll::every(config.files_interval.get(), MICROK8S_POLL, move |now| files.read_files(now)),
     ];
     polls.push(snapd_poll(shared));
+    polls.extend(config.kubernetes.then(|| kubernetes::poll(shared)));
     // All polls so far are about MicroK8s.
     polls.retain(|_| !lock(&shared.readings).etcd.is_without_microk8s);
     let mut etcd = EtcdPoll::new(shared);

@@ -7,6 +7,7 @@ mod approved_stops;
 mod disk_full;
 mod down_cause;
 mod etcd;
+mod kubernetes;
 mod log_sync;
 mod max_rtt;
 mod model_input;
@@ -34,6 +35,7 @@ use crate::source::raft::Store;
 pub(crate) use approved_stops::ApprovedStops;
 use disk_full::{Contact, DiskFull};
 use etcd::EtcdReadings;
+pub(crate) use kubernetes::{KUBERNETES_INTERVAL, KubernetesReadings};
 use log_sync::LogSync;
 pub(crate) use max_rtt::MaxRtt;
 pub(crate) use workers::{Workers, is_host_name};
@@ -85,6 +87,8 @@ pub(crate) struct Readings {
     pub(crate) reports: Option<Reading<Vec<ReportResult>>>,
     /// What the exporters of the cluster know each other by, once the key was read.
     pub(crate) secret: Option<Arc<ClusterSecret>>,
+    /// What the API servers said.
+    pub(crate) kubernetes: KubernetesReadings,
     /// The workers that have named themselves.
     pub(crate) workers: Workers,
     /// Members that could not write when their disks were last seen, and when that was.
@@ -249,8 +253,10 @@ impl Readings {
         self.leader.as_ref().is_some_and(|leader| self.own_address().as_ref() == Some(&leader.address))
     }
 
-    /// Notes that the stop of the member at an address was approved. A member that does not answer is down already.
+    /// Notes that the stop of the member at an address, or of the worker of that name, was approved. A member that does not answer is
+    /// down already.
     pub(crate) fn approve_stop(&mut self, address: &str, now: Timestamp) {
+        self.kubernetes.approve_stop(address, now);
         let mut results = self.probes.iter().flat_map(|reading| &reading.value);
         if results.any(|result| result.address == address && result.outcome.is_ok()) {
             self.approved_stops.add(address, now);

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::net::{IpAddr, UdpSocket};
+use std::net::{IpAddr, SocketAddr, UdpSocket};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -14,6 +14,7 @@ use gjallarhorn_service::{Failure, FailureKind, bounded};
 use super::with_hint;
 use crate::parse::certificate::{self, Certificate};
 use crate::parse::files::{self, Info, Lock};
+use crate::parse::kubernetes;
 use crate::parse::wire::Member;
 
 #[cfg(test)]
@@ -145,12 +146,26 @@ impl Microk8s {
         read(&self.data("args/traefik/provider.yaml"), files::api_servers)
     }
 
+    /// Where this node's API server is reached from here.
+    ///
+    /// # Errors
+    /// Those of reading its arguments.
+    pub fn api_address(&self) -> Result<SocketAddr, Failure> {
+        read(&self.data("args/kube-apiserver"), |text| Ok(kubernetes::api_address(text)))
+    }
+
+    /// The folder with the certificates and keys of Kubernetes.
+    #[must_use]
+    pub fn certs(&self) -> PathBuf {
+        self.data("certs")
+    }
+
     /// A certificate by its file name: `cluster.crt` is in the data folder, the others are in `certs`.
     ///
     /// # Errors
     /// Those of reading the file; `malformed` if it contains no certificate.
     pub fn certificate(&self, file: &str) -> Result<Certificate, Failure> {
-        let path = if file == "cluster.crt" { self.backend().join(file) } else { self.data("certs").join(file) };
+        let path = if file == "cluster.crt" { self.backend().join(file) } else { self.certs().join(file) };
         let pem = bounded::read(&path, LIMIT_BYTES).map_err(with_hint)?;
         certificate::first(&pem).map(|(_, certificate)| certificate).map_err(|error| malformed(&path).because(error))
     }

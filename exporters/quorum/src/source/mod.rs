@@ -5,6 +5,7 @@
 //! - [`identity`]: the certificate and key for dqlite, read again when they are replaced.
 //! - [`raft`]: reads dqlite's data folder on this node.
 //! - [`microk8s`]: MicroK8s' files; [`node_files`] reads all of them, and what the kernel counts for its services.
+//! - `kubernetes`: asks the API servers whether they are ready, and for the Nodes.
 //! - [`snapd`]: asks snapd which channel the snap follows.
 //! - [`peer_exporters`]: fetches the reports of the other nodes' exporters; [`cluster_secret`]: how they know each other.
 //!
@@ -14,6 +15,7 @@ pub mod cluster_secret;
 pub mod dqlite;
 pub mod etcd;
 pub mod identity;
+pub(crate) mod kubernetes;
 pub mod microk8s;
 pub(crate) mod node_files;
 pub mod peer_exporters;

@@ -7,7 +7,7 @@
 mod tests;
 
 use std::collections::BTreeSet;
-use std::net::IpAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -39,6 +39,8 @@ pub(crate) struct NodeFiles {
     pub(crate) certificates: Vec<(&'static str, Result<Certificate, Failure>)>,
     /// On a worker: the addresses of the control plane.
     pub(crate) api_servers: Vec<String>,
+    /// Where this node's API server is reached from here.
+    pub(crate) api_address: Result<SocketAddr, Failure>,
     pub(crate) snap: Result<Snap, Failure>,
     pub(crate) aio: Result<Aio, Failure>,
     /// The services that are running.
@@ -67,6 +69,7 @@ impl NodeFiles {
             cluster_yaml,
             locks,
             certificates: kind.certificates().map(|file| (file, microk8s.certificate(file))).collect(),
+            api_address: microk8s.api_address(),
             snap: microk8s.snap(),
             aio: microk8s.aio(),
             services: read_usage(root),

@@ -215,7 +215,7 @@ fn read_report(status: u16, body: &[u8], url: &str) -> Result<ExporterReport, Fa
     }
 }
 
-fn url(scheme: &str, host: &str, port: u16) -> String {
+pub(crate) fn url(scheme: &str, host: &str, port: u16) -> String {
     if host.contains(':') { format!("{scheme}://[{host}]:{port}") } else { format!("{scheme}://{host}:{port}") }
 }
 
@@ -227,7 +227,7 @@ fn start_failed() -> Failure {
     Failure::new(FailureKind::Refused, "start", "the client of other exporters")
 }
 
-fn failure_kind(error: &Error) -> FailureKind {
+pub(super) fn failure_kind(error: &Error) -> FailureKind {
     use gjallarhorn_client::ErrorKind as Kind;
     match error.kind {
         Kind::Timeout => FailureKind::Timeout,

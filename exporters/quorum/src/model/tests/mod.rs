@@ -3,6 +3,7 @@
 
 mod etcd;
 mod history;
+mod kubernetes;
 mod properties;
 mod sentences;
 mod states;

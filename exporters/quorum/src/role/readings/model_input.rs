@@ -36,6 +36,7 @@ impl Readings {
                 .collect(),
             down_causes: self.down_causes(now, config),
             workers: self.known_workers(now),
+            kubernetes: self.kubernetes_input(now, config),
             peers: probes.into_iter().flat_map(|reading| &reading.value).map(peer).collect(),
             cluster_yaml: match local.kind() {
                 NodeKind::Etcd => Some(self.etcd.members.iter().map(EtcdMember::to_member).collect()),
@@ -54,12 +55,13 @@ impl Readings {
         }
     }
 
-    /// This node if it is a worker, else the workers that have named themselves here.
+    /// This node if it is a worker, else the workers that Kubernetes knows or that have named themselves here.
     fn known_workers(&self, now: Timestamp) -> BTreeMap<String, Option<IpAddr>> {
-        if self.kind() != NodeKind::Worker {
-            return self.workers.current(now).collect();
-        }
         let host = self.files.as_ref().and_then(|reading| reading.value.host.as_ref().ok());
+        if self.kind() != NodeKind::Worker {
+            let is_other = |(name, _): &(String, _)| host.is_none_or(|host| !host.eq_ignore_ascii_case(name));
+            return self.kubernetes.workers(now).filter(is_other).chain(self.workers.current(now)).collect();
+        }
         host.map(|host| (host.to_ascii_lowercase(), None)).into_iter().collect()
     }
 
@@ -171,6 +173,7 @@ impl Readings {
             host: host.unwrap_or_default(),
             names: self.learned_names(),
             down_cause: self.own_down_cause(now, config).map(|cause| cause.word().to_owned()),
+            snap: self.snap_version().map(str::to_owned),
             disk: store.and_then(|reading| self.disk_report(reading, now)),
             approved: self.approved_stops.current(now).map(approved_stop_report).collect(),
             peers: results.filter(is_valid).map(|result| peer_report(result, now)).collect(),

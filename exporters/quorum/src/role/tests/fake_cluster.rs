@@ -169,6 +169,7 @@ impl FakeCluster {
             approved: Vec::new(),
             names: Default::default(),
             down_cause: None,
+            snap: None,
         };
         change(&mut report);
         serde_json::to_string(&report).unwrap()

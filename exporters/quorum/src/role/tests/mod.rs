@@ -5,6 +5,7 @@ mod etcd;
 mod failures;
 mod fake_cluster;
 mod fake_etcd;
+mod kubernetes;
 mod node_kinds;
 mod pages;
 mod safe_to_stop;
@@ -40,7 +41,7 @@ impl TestRole {
 
     /// A complete round of every poll. The members are probed last, so that the assessment has all other readings.
     fn run_all(&self, now: Timestamp) {
-        for source in [MICROK8S_POLL, SNAPD_POLL, RAFT_POLL, EXPORTERS_POLL, DQLITE_POLL, ETCD_POLL] {
+        for source in [MICROK8S_POLL, SNAPD_POLL, RAFT_POLL, EXPORTERS_POLL, KUBERNETES_POLL, DQLITE_POLL, ETCD_POLL] {
             self.role.shared.on_demand.request(source);
             let _ = self.run(source, now);
         }

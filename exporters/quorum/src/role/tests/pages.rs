@@ -50,6 +50,7 @@ fn without_times(line: &str) -> String {
 fn states() -> Vec<(&'static str, FakeCluster, usize)> {
     let mut healthy = FakeCluster::three();
     (1..3).for_each(|number| healthy.exporter(number, |_| ()));
+    super::kubernetes::run_on(&healthy);
     healthy.snapd("1.32/stable");
     let mut full = FakeCluster::three();
     full.exporter(1, |_| ());
@@ -105,6 +106,10 @@ const NOT_SHOWN: &[&str] = &[
     "quorum_worker_info",
     // All fake nodes are in failure domain 1, which means that domains are not configured.
     "quorum_domain_loss_tolerable",
+    // The tests of Kubernetes have these.
+    "quorum_api_server_fault",
+    "quorum_kubernetes_node_mismatch",
+    "quorum_kubernetes_wrong_label",
 ];
 
 #[test]

@@ -24,7 +24,7 @@ const TEN_YEARS: [&str; 8] = [
 ];
 
 /// The snap on the first node of a cluster.
-pub(super) struct Snap(PathBuf);
+pub(super) struct Snap(pub(super) PathBuf);
 
 impl Snap {
     /// `snap install microk8s --classic` on the first day of 2026 (`snap/hooks/install`).

@@ -29,6 +29,9 @@ pub struct ExporterReport {
     /// Why the member on its host does not answer: a word of [`crate::labels::DownCause`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub down_cause: Option<String>,
+    /// The version of MicroK8s on its host.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub snap: Option<String>,
 }
 
 /// An approved stop.

@@ -1,0 +1,163 @@
+//! Kubernetes beside the datastore: its API servers and Nodes, compared with the members.
+//!
+//! - `objections`: why no node should be stopped now.
+//! - [`versions`]: which versions do not go together, and the order of an upgrade.
+
+mod objections;
+pub mod versions;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
+
+use super::node_names::host;
+use super::{ClusterStatus, Input, Member, NodeKind};
+use crate::labels::{ApiFault, Duty, Mismatch};
+use crate::parse::kubernetes::{MICROK8S_WORKER, Node, Version};
+
+/// What is known of Kubernetes at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Kubernetes {
+    /// The time, in seconds since 1970 UTC.
+    pub now: u64,
+    /// The name of this host.
+    pub host: String,
+    /// Each API server that was asked, by the address of the member on its host. On a node without dqlite only its own is, with
+    /// an empty address.
+    pub servers: BTreeMap<String, ApiState>,
+    /// The Nodes, or why they are unknown.
+    pub nodes: Result<Vec<Node>, String>,
+    /// The versions of the snaps, by the same addresses.
+    pub snaps: BTreeMap<String, Version>,
+    /// Workers whose stop was approved, and that have not changed since.
+    pub stopping: BTreeSet<String>,
+}
+
+/// The state of an API server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ApiState {
+    /// It is ready.
+    Ready,
+    /// It is ready, but was down within the last minute.
+    JustStarted,
+    /// It is not ready.
+    Faulty(ApiFault),
+    /// It could not be asked, for this reason.
+    Unknown(String),
+}
+
+/// A member with its Node, or one of the two alone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Machine {
+    /// The name of the member, or else of the Node.
+    pub name: String,
+    /// What it does in the cluster.
+    pub duty: Duty,
+    /// Its member of dqlite.
+    pub member: Option<Member>,
+    /// Its Node.
+    pub node: Option<Node>,
+    /// Its API server, if that was asked.
+    pub api: Option<ApiState>,
+    /// The version of its snap.
+    pub snap: Option<Version>,
+    /// Whether members and Nodes agree about it; `None` if that cannot be told.
+    pub agreement: Option<Result<(), Mismatch>>,
+}
+
+impl Machine {
+    /// The version of its snap, or else of its kubelet.
+    #[must_use]
+    pub fn version(&self) -> Option<Version> {
+        self.snap.or_else(|| self.node.as_ref()?.version).filter(|_| self.duty != Duty::LeftOver)
+    }
+
+    /// The keys of the labels that contradict what it does. The control plane runs pods too, so it may be called both.
+    #[must_use]
+    pub fn wrong_labels(&self) -> Vec<&'static str> {
+        let Some(node) = &self.node else { return Vec::new() };
+        let is_called_both = node.control_plane_labels.iter().any(|key| !key.contains("microk8s"));
+        let is_wrong = |key: &&str| *key == MICROK8S_WORKER || !is_called_both;
+        match self.duty {
+            Duty::ControlPlane => node.worker_labels.iter().copied().filter(is_wrong).collect(),
+            Duty::Worker => node.control_plane_labels.clone(),
+            Duty::NoMember | Duty::LeftOver => Vec::new(),
+        }
+    }
+}
+
+/// Adds the machines, and takes back each yes while Kubernetes is not known to run on all others.
+pub(super) fn add(cluster: &mut ClusterStatus, input: &Input) {
+    let Some(kubernetes) = &input.kubernetes else { return };
+    cluster.machines = machines(cluster, input, kubernetes);
+    objections::apply(cluster, input, kubernetes);
+}
+
+fn machines(cluster: &ClusterStatus, input: &Input, kubernetes: &Kubernetes) -> Vec<Machine> {
+    let control_plane = |address: &str, name: &str, member: Option<&Member>| Machine {
+        name: name.to_owned(),
+        duty: Duty::ControlPlane,
+        member: member.cloned(),
+        node: None,
+        api: kubernetes.servers.get(address).cloned(),
+        snap: kubernetes.snaps.get(address).copied(),
+        agreement: None,
+    };
+    let has_members = input.local.kind() == NodeKind::Dqlite;
+    let of_member =
+        |member: &Member| control_plane(&member.address, input.names.name_of(&member.address), Some(member));
+    let mut machines: Vec<Machine> = match has_members {
+        true => cluster.view.members.iter().map(of_member).collect(),
+        false => vec![control_plane("", &kubernetes.host, None)],
+    };
+    let Some(nodes) = kubernetes.nodes.as_ref().ok().filter(|_| !machines.is_empty()) else { return machines };
+    let others = assign(&mut machines, nodes, input);
+    // A member whose name is unknown may be any of the other Nodes, under another of its addresses.
+    let is_unknown = |machine: &Machine| {
+        machine.node.is_none() && machine.member.as_ref().is_some_and(|member| !input.names.has_name(&member.address))
+    };
+    let can_compare = !has_members || cluster.view.is_authoritative() && !machines.iter().any(is_unknown);
+    machines.extend(others.into_iter().map(|node| {
+        let duty = match () {
+            () if node.is_left_over(nodes) => Duty::LeftOver,
+            () if cluster.workers.contains(&node.name) => Duty::Worker,
+            () if has_members => Duty::NoMember,
+            () => Duty::ControlPlane,
+        };
+        let (name, node) = (node.name.clone(), Some(node.clone()));
+        Machine { name, duty, member: None, node, api: None, snap: None, agreement: None }
+    }));
+    for machine in &mut machines {
+        machine.agreement = match (machine.duty, &machine.node) {
+            (Duty::LeftOver, _) => Some(Err(Mismatch::LeftOver)),
+            (Duty::NoMember, _) => can_compare.then_some(Err(Mismatch::NoMember)),
+            (_, None) => (can_compare && has_members).then_some(Err(Mismatch::NoNode)),
+            (_, Some(_)) => Some(Ok(())),
+        };
+    }
+    machines
+}
+
+/// Gives each machine the Node with its name or address, and returns the other Nodes. A host that was renamed has two, of which
+/// one is ready.
+fn assign<'a>(machines: &mut [Machine], nodes: &'a [Node], input: &Input) -> Vec<&'a Node> {
+    let has_name = |machine: &Machine, node: &Node| match &machine.member {
+        Some(member) => input.names.matches(&node.name, member),
+        None => machine.name.eq_ignore_ascii_case(&node.name),
+    };
+    let has_address = |machine: &Machine, node: &Node| {
+        match machine.member.as_ref().and_then(|member| host(&member.address).parse::<IpAddr>().ok()) {
+            // The only member has this address until another one joins.
+            Some(address) if address.is_loopback() => node.joined_control_plane(),
+            address => address.is_some_and(|address| node.addresses.contains(&address)),
+        }
+    };
+    let mut others: Vec<&Node> = nodes.iter().filter(|node| !node.is_left_over(nodes)).collect();
+    for fits in [&has_name as &dyn Fn(&Machine, &Node) -> bool, &has_address] {
+        for machine in machines.iter_mut().filter(|machine| machine.node.is_none()) {
+            let found = others.iter().position(|node| fits(machine, node));
+            machine.node = found.map(|place| others.remove(place).clone());
+        }
+    }
+    others.extend(nodes.iter().filter(|node| node.is_left_over(nodes)));
+    others
+}

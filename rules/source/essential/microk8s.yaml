@@ -1,0 +1,188 @@
+# Kubernetes beside its datastore: the API servers, the versions, and the Nodes compared with the members.
+#
+# - An API server is ready if one exporter sees that. Its own asks it over loopback.
+# - What the datastore or a whole host explains is left to the alerts in quorum.yaml.
+# - An upgrade or a reboot takes an API server away for up to three minutes on a Raspberry Pi.
+groups:
+  - name: gjallarhorn-microk8s
+    terms:
+      # Leaves out a node that is a cluster of its own.
+      joined: unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+      # The versions, where the Nodes can be listed: without them the workers are missing.
+      minors: quorum_kubernetes_minor_version and on (job, instance) quorum_kubernetes_node_ready
+      # The alert is about a node that the cluster no longer has.
+      node_removed: |-
+        on (cluster) (quorum_kubernetes_node_ready ${joined})
+        unless on (cluster, node) (quorum_kubernetes_info ${joined})
+      # In a text: what a sample of quorum_api_server_fault says.
+      fault: >-
+        {{ with .Labels.reason }}{{ if eq . "down" }}does not run
+        {{- else if eq . "timeout" }}does not respond
+        {{- else if eq . "no_datastore" }}cannot use its datastore{{ else }}is not ready{{ end }}{{ end }}
+      # In a text: the nodes with an older version than another one.
+      behind: >-
+        query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"
+    rules:
+      - alert: KubernetesDown
+        # As long as QuorumLost: the upgrade of a single node ends by itself.
+        for: 5m
+        clears_after: 30s
+        expr: |-
+          max by (cluster) (quorum_api_server_ready ${joined}) == 0
+          unless on (cluster) max by (cluster) (quorum_margin ${joined}) < 0
+          unless on (cluster) max by (cluster) (quorum_leader_confirmed ${joined}) == 0
+        while: max by (cluster) (quorum_api_server_ready ${joined}) == 0
+        identity: [cluster]
+        healthy: quorum_api_server_ready ${joined}
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            {{ $faults := query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
+            {{ $labels.cluster }}: Kubernetes is down
+            {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster) }}, it cannot use its datastore
+            {{- else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster) }}, its datastore has a quorum{{ end -}}
+            . Read the log of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}
+          over: >-
+            {{ $labels.cluster }}: Kubernetes down alert cleared
+          action: >-
+            On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`,
+            `remove-node` or `reset`.
+          description: >-
+            No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
+          runbook_url: /runbooks/KubernetesDown
+
+      - alert: ApiServerDown
+        # `instance` is for the maintenance of that host, and for the alerts that this one explains.
+        for: 5m
+        clears_after: 30s
+        expr: |-
+          label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
+          and on (cluster) quorum_api_server_ready == 1
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        while: label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
+        identity: [cluster, node]
+        healthy: quorum_api_server_ready
+        removed: |-
+          on (cluster) quorum_kubernetes_node_ready
+          unless on (cluster, node) quorum_kubernetes_info{duty="control_plane"}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: Kubernetes
+            {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}${fault}{{ end }}{{ else }}is not ready{{ end }}
+            on {{ $labels.node }}. Read the log of kubelite there, upgrade no other node
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared
+          action: >-
+            On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it:
+            `sudo snap revert microk8s`.
+          description: >-
+            The API server on this node is not ready, although the host is up. Another node still has one.
+          runbook_url: /runbooks/ApiServerDown
+
+      - alert: UpgradeUnfinished
+        for: 24h
+        expr: |-
+          max by (cluster) (
+            max by (job, instance, cluster) (quorum_kubernetes_minor_version)
+            - min by (job, instance, cluster) (quorum_kubernetes_minor_version)
+          ) > 0
+        identity: [cluster]
+        healthy: ${minors} ${joined}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: upgrade is unfinished
+            {{- with ${behind} }}, {{ (first .).Labels.node }} still has 1.{{ (first .).Value }}
+            {{- if gt (len .) 1 }} ({{ len . }} nodes are behind){{ end }}{{ end }}. Finish it
+          over: >-
+            {{ $labels.cluster }}: unfinished upgrade alert cleared
+          action: >-
+            See the versions and the order: `gjallarhorn-exporter explain quorum`. Before each node:
+            `gjallarhorn-exporter safe-to-stop --wait NODE`.
+          description: >-
+            The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that
+            is asked.
+          runbook_url: /runbooks/UpgradeUnfinished
+
+      - alert: VersionSkewUnsupported
+        for: 1h
+        expr: min by (cluster) (quorum_kubernetes_version_supported) == 0
+        identity: [cluster]
+        healthy: quorum_kubernetes_version_supported and on (job, instance) quorum_kubernetes_node_ready ${joined}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: Kubernetes does not support
+            {{ with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" -}}
+            1.{{ (first .).Value }} on {{ (first .).Labels.node }} beside the other nodes{{ else }}these versions together{{ end }}. Upgrade the oldest
+          over: >-
+            {{ $labels.cluster }}: version skew alert cleared
+          action: >-
+            See the versions and the order: `gjallarhorn-exporter explain quorum`. Upgrade by one minor version at a time.
+          description: >-
+            API servers may differ by one minor version. A worker may be up to three older than they are, and never newer.
+          runbook_url: /runbooks/VersionSkewUnsupported
+
+      - alert: NodeListMismatch
+        # A node that joins or leaves is in only one of the lists for some minutes.
+        for: 30m
+        expr: |-
+          max by (cluster, node) (quorum_kubernetes_node_mismatch)
+          unless on (cluster, node) (quorum_kubernetes_node_matches == 1 ${joined})
+          # A member whose Kubernetes does not run cannot register.
+          unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
+          # NodeHostnameMismatch says to give the host this name back.
+          unless on (node) (node_conformity_info and on (job, instance) node_conformity_ok{check="hostname_node"} == 0)
+        while: max by (cluster, node) (quorum_kubernetes_node_matches ${joined}) == 0
+        identity: [cluster, node]
+        healthy: quorum_kubernetes_node_matches == 1 ${joined}
+        removed: ${node_removed}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $why := "" }}{{ range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ $why = .Labels.reason }}{{ end -}}
+            {{ $labels.cluster }}:
+            {{ if eq $why "no_node" }}member {{ $labels.node }} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there
+            {{- else if eq $why "left_over" }}Node {{ $labels.node }} is left over, its address has another name now. Delete it
+            {{- else if eq $why "no_member" }}{{ $labels.node }} is labelled as control plane, but is no member of dqlite. See the runbook
+            {{- else }}Kubernetes and dqlite disagree about {{ $labels.node }}. See the runbook{{ end }}
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.node }}, node list alert cleared
+          action: >-
+            {{ if query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node) -}}
+            Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{ $labels.node }}`.
+            {{- else }}Compare the two lists: `gjallarhorn-exporter explain quorum`.{{ end }}
+          description: >-
+            `kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows.
+          runbook_url: /runbooks/NodeListMismatch
+          nodes: "{{ $labels.node }}"
+
+      - alert: NodeRoleLabelWrong
+        for: 30m
+        expr: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
+        identity: [cluster, node]
+        healthy: quorum_kubernetes_labels_ok ${joined}
+        removed: ${node_removed}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: {{ $labels.node }}
+            {{ if query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node) -}}
+            is labelled as control plane, but is a worker{{ else }}is labelled as a worker, but runs the control plane{{ end }}. Remove the label
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.node }}, role label alert cleared
+          action: >-
+            {{ with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "label" -}}
+            Remove it: `microk8s kubectl label node {{ (first .).Labels.object }}{{ range . }} {{ .Labels.label }}-{{ end }}`.
+            {{- else }}See which label it is: `gjallarhorn-exporter explain quorum`.{{ end }}
+          description: >-
+            A label does not change what a node does. Whoever trusts it misjudges HA, or restarts a voter as if it were a worker.
+          runbook_url: /runbooks/NodeRoleLabelWrong
+          nodes: "{{ $labels.node }}"
