@@ -11,7 +11,7 @@ use crate::place::{checkout, free_port, temporary};
 use crate::process::{Program, Running};
 use crate::wait::{DEFAULT_TIMEOUT, until};
 
-/// The first run downloads the programs.
+/// The first run downloads the programs, and a busy machine needs minutes to start them.
 const DOWNLOAD: Duration = Duration::from_secs(600);
 /// Who may do everything, as `--token-auth-file` names it.
 const ADMINISTRATOR: &str = "admin-token,admin,admin,system:masters\n";
@@ -33,13 +33,22 @@ impl ApiServer {
     /// # Errors
     /// When the programs cannot be had or do not get ready.
     pub fn start() -> Result<Self> {
+        Self::start_with(|_| Ok(Vec::new()))
+    }
+
+    /// The same with further flags. `prepare` returns them, and may write files into the server's folder.
+    ///
+    /// # Errors
+    /// Those of [`ApiServer::start`] and of `prepare`.
+    pub fn start_with(prepare: impl FnOnce(&Path) -> Result<Vec<String>>) -> Result<Self> {
         let folder = temporary()?;
+        let flags = prepare(folder.path())?;
         let port = free_port()?;
         let (etcd, store) = start_etcd(folder.path())?;
-        let server = start_server(folder.path(), port, &store)?;
+        let server = start_server(folder.path(), port, &store, &flags)?;
         let started = Self { _server: server, _etcd: etcd, folder, port };
         std::fs::write(started.kubeconfig(), kubeconfig(started.folder(), port))?;
-        until("the API server to be ready", DEFAULT_TIMEOUT, || started.shell("kubectl get --raw /readyz").ok())?;
+        until("the API server to be ready", DOWNLOAD, || started.shell("kubectl get --raw /readyz").ok())?;
         Ok(started)
     }
 
@@ -47,6 +56,12 @@ impl ApiServer {
     #[must_use]
     pub fn folder(&self) -> &Path {
         self.folder.path()
+    }
+
+    /// Its port on loopback.
+    #[must_use]
+    pub fn port(&self) -> u16 {
+        self.port
     }
 
     /// The kubeconfig of the administrator.
@@ -121,7 +136,7 @@ fn start_etcd(folder: &Path) -> Result<(Running, String)> {
     Ok((etcd, address))
 }
 
-fn start_server(folder: &Path, port: u16, store: &str) -> Result<Running> {
+fn start_server(folder: &Path, port: u16, store: &str, flags: &[String]) -> Result<Running> {
     let path = |name: &str| folder.join(name).display().to_string();
     let key = path("tokens.key");
     let openssl = Program::new("openssl", "openssl").args(["ecparam", "-name", "prime256v1", "-genkey", "-noout"]);
@@ -142,7 +157,7 @@ fn start_server(folder: &Path, port: u16, store: &str) -> Result<Running> {
         "--service-cluster-ip-range=10.0.0.0/24".to_owned(),
         "--endpoint-reconciler-type=none".to_owned(),
     ]);
-    let mut server = server.start()?;
+    let mut server = server.args(flags).start()?;
     server.wait_for_line("Serving securely", DOWNLOAD)?;
     Ok(server)
 }

@@ -1,8 +1,9 @@
 //! Forwards a loopback port of this machine to a port of a host, so that a test or Prometheus can reach a program there
-//! even while the host is disconnected from the network.
+//! even while the host is disconnected from the network. [`HostPort`] forwards in the other direction.
 
 use std::io;
 use std::net::{Ipv4Addr, Shutdown, TcpListener, TcpStream};
+use std::os::fd::OwnedFd;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -44,6 +45,41 @@ impl Drop for PortForward {
     fn drop(&mut self) {
         self.stopped.store(true, Ordering::Relaxed);
         drop(TcpStream::connect((Ipv4Addr::LOCALHOST, self.port)));
+    }
+}
+
+/// A port on all addresses of a host, forwarded to a loopback port of this machine. It is closed when this is dropped.
+#[derive(Debug)]
+pub struct HostPort {
+    /// The socket that listens. Only a stream can be shut down.
+    socket: TcpStream,
+    stopped: Arc<AtomicBool>,
+}
+
+impl HostPort {
+    /// Forwards `host_port` of a host to `port` here.
+    ///
+    /// # Errors
+    /// When that port is in use on the host.
+    pub fn open(host: &Namespaces, host_port: u16, port: u16) -> Result<Self> {
+        let pid = host.pid();
+        let binding = std::thread::spawn(move || {
+            Namespaces::enter_network(pid)?;
+            TcpListener::bind((Ipv4Addr::UNSPECIFIED, host_port)).context("bind a port of the host")
+        });
+        let listener = binding.join().ok().context("the thread that binds has panicked")??;
+        let socket = TcpStream::from(OwnedFd::from(listener.try_clone()?));
+        let stopped = Arc::new(AtomicBool::new(false));
+        let stop = Arc::clone(&stopped);
+        std::thread::spawn(move || serve(&listener, port, &stop));
+        Ok(Self { socket, stopped })
+    }
+}
+
+impl Drop for HostPort {
+    fn drop(&mut self) {
+        self.stopped.store(true, Ordering::Relaxed);
+        drop(self.socket.shutdown(Shutdown::Both));
     }
 }
 

@@ -5,8 +5,8 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads which messages came when")]
 
-mod evaluation;
-mod household;
+pub(crate) mod evaluation;
+pub(crate) mod household;
 
 use anyhow::{Result, ensure};
 use gjallarhorn_engine::Severity;

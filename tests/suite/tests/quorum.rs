@@ -6,6 +6,7 @@ mod installed;
 mod phone;
 mod promotion;
 mod random;
+mod story;
 
 use std::path::Path;
 

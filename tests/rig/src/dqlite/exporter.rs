@@ -22,7 +22,9 @@ use crate::wait::DEFAULT_TIMEOUT;
 pub enum Installation {
     /// As the package does it: without a configuration, on port 19134.
     Package,
-    /// The same with a `web.yaml` as in `docs/tls.md`: a certificate of its own for the host's name, and a user.
+    /// The same with the role `node` too.
+    PackageWithNodeRole,
+    /// The package with a `web.yaml` as in `docs/tls.md`: a certificate of its own for the host's name, and a user.
     PackageWithTls,
     /// As the chart does it: on port 19137, which its configuration names.
     Chart,
@@ -59,7 +61,7 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
 /// The file that the fake `microk8s start` creates.
 const START_REQUESTED: &str = "start-requested";
 
-/// A running exporter with only the role `quorum`.
+/// A running exporter with the role `quorum`.
 #[derive(Debug)]
 pub struct HostExporter {
     number: u8,
@@ -167,18 +169,28 @@ impl HostExporter {
     /// # Errors
     /// When it does not end, or was ended by a signal.
     pub fn run_commands(&self, cluster: &mut Cluster, commands: &str) -> Result<(i32, String)> {
-        let folder = self.folder.path();
-        let node = cluster.node(self.number)?;
-        let flags = flags(node, folder);
+        let result = finish(self.start_commands(cluster, commands)?)?;
+        let requested = self.folder.path().join(START_REQUESTED);
+        if requested.exists() {
+            std::fs::remove_file(requested)?;
+            cluster.node(self.number)?.start()?;
+        }
+        Ok(result)
+    }
+
+    /// Starts shell commands on its host.
+    ///
+    /// # Errors
+    /// When the shell cannot be started.
+    pub fn start_commands(&self, cluster: &Cluster, commands: &str) -> Result<Running> {
+        let (folder, node) = (self.folder.path(), self.node(cluster)?);
+        let mut flags = flags(node, folder).to_vec();
+        // With another root than `/`, only this makes a command ask the running service.
+        flags.push(format!("--web.listen-address=:{}", self.installation.port()).into());
         let flags: Vec<_> = flags.iter().map(|flag| flag.to_string_lossy()).collect();
         let bin = create_commands(folder, &format!("{} {}", self.program.display(), flags.join(" ")))?;
         let path = format!("{}:/usr/bin:/bin", bin.display());
-        let result = run(node.namespaces().program("commands", "sh").env("PATH", path).args(["-ec", commands]))?;
-        if folder.join(START_REQUESTED).exists() {
-            std::fs::remove_file(folder.join(START_REQUESTED))?;
-            node.start()?;
-        }
-        Ok(result)
+        node.namespaces().program("commands", "sh").env("PATH", path).args(["-ec", commands]).start()
     }
 
     /// Runs a command of the exporter on its host. Returns the exit code and the output.
@@ -202,11 +214,12 @@ impl HostExporter {
 /// Starts the exporter on its host and waits until it is ready.
 fn serve(node: &Node, program: &Path, folder: &Path, how: Installation, port_forward: &PortForward) -> Result<Running> {
     let address = format!("0.0.0.0:{}", how.port());
-    let serve = exporter(node, program, folder).args(["serve", "--web.listen-address", &address]);
+    let roles = (how == Installation::PackageWithNodeRole).then_some("--role=node");
+    let serve = exporter(node, program, folder).args(roles).args(["serve", "--web.listen-address", &address]);
     // A port with TLS answers 400 to plain HTTP.
     let (serve, status) = match how {
         Installation::PackageWithTls => (serve.arg("--web.config.file").arg(folder.join(WEB_CONFIG)), 400),
-        Installation::Package | Installation::Chart => (serve, 200),
+        Installation::Package | Installation::PackageWithNodeRole | Installation::Chart => (serve, 200),
     };
     let mut running = serve.start()?;
     running.wait_for_http(&format!("http://127.0.0.1:{}/-/ready", port_forward.port()), status, DEFAULT_TIMEOUT)?;
@@ -229,7 +242,10 @@ fn create_commands(folder: &Path, exporter: &str) -> Result<PathBuf> {
 
 /// Runs a program. Returns its exit code and its output.
 fn run(program: Program) -> Result<(i32, String)> {
-    let mut running = program.start()?;
+    finish(program.start()?)
+}
+
+fn finish(mut running: Running) -> Result<(i32, String)> {
     let status = running.ended(COMMAND_TIMEOUT)?;
     let log = running.log();
     let code = status.code().with_context(|| format!("ended with {status}:\n{log}"))?;

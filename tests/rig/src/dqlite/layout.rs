@@ -131,12 +131,20 @@ pub(super) fn mark_worker(root: &Path) -> Result<()> {
         .try_for_each(|lock| write(&data.join("var/lock"), lock, ""))
 }
 
+/// Undoes [`mark_worker`], and empties the data folder.
+pub(super) fn unmark_worker(root: &Path, backend: &Path) -> Result<()> {
+    let locks = root.join("var/snap/microk8s/current/var/lock");
+    write(&locks, "no-apiserver-proxy", "")?;
+    std::fs::read_dir(backend)?.try_for_each(|entry| std::fs::remove_file(entry?.path()))?;
+    Ok(["clustered.lock", "no-k8s-dqlite"].iter().try_for_each(|lock| std::fs::remove_file(locks.join(lock)))?)
+}
+
 /// The name of a host.
 pub(super) fn host_name(number: u8) -> String {
     format!("pi-{number}")
 }
 
-fn write(folder: &Path, name: &str, text: &str) -> Result<()> {
+pub(super) fn write(folder: &Path, name: &str, text: &str) -> Result<()> {
     let path = folder.join(name);
     std::fs::write(&path, text).with_context(|| format!("write {}", path.display()))
 }

@@ -7,18 +7,20 @@
 //!
 //! - [`network`]: the network between hosts. [`layout`]: the files of MicroK8s.
 //! - [`node`]: one dqlite node. [`client`]: the Go client.
-//! - [`exporter`]: Gjallarhorn's exporter on a host.
+//! - [`exporter`]: Gjallarhorn's exporter on a host. [`kubernetes`]: an API server on the hosts.
 //!
 //! Needs root, and what `tests/rig/dqlite/build.sh` asks for.
 
 mod client;
 mod exporter;
+mod kubernetes;
 mod layout;
 pub(crate) mod network;
 mod node;
 
 pub use client::{Answer, Member, Role};
 pub use exporter::{HostExporter, Installation};
+pub use kubernetes::Kubernetes;
 pub use node::Node;
 
 use std::time::Duration;
@@ -80,7 +82,7 @@ impl Cluster {
             cluster.nodes.push(node);
         }
         cluster.client.set_size(size);
-        cluster.writer = Some(cluster.client.writer(cluster.network.namespaces())?);
+        cluster.start_writes()?;
         Ok(cluster)
     }
 
@@ -99,6 +101,21 @@ impl Cluster {
         self.node(number)
     }
 
+    /// Lets a worker leave and join again as a member. The hosts before it must be members.
+    ///
+    /// # Errors
+    /// When it is no worker, or is not ready in time.
+    pub fn join(&mut self, number: u8) -> Result<()> {
+        let key_pair = self.key_pair.clone();
+        let node = self.node(number)?;
+        layout::unmark_worker(node.root(), &node.data_folder())?;
+        layout::prepare(&node.data_folder(), number, &key_pair)?;
+        node.start()?;
+        node.ready()?;
+        self.client.set_size(number);
+        self.start_writes()
+    }
+
     /// All nodes, sorted by number.
     #[must_use]
     pub fn nodes(&self) -> &[Node] {
@@ -112,6 +129,22 @@ impl Cluster {
     pub fn node(&mut self, number: u8) -> Result<&mut Node> {
         let found = self.nodes.iter_mut().find(|node| node.number() == number);
         found.with_context(|| format!("no node {number}"))
+    }
+
+    /// Starts the constant writes.
+    ///
+    /// # Errors
+    /// When the client cannot run.
+    pub fn start_writes(&mut self) -> Result<()> {
+        self.stop_writes();
+        self.writer = Some(self.client.writer(self.network.namespaces())?);
+        Ok(())
+    }
+
+    /// Whether there are constant writes.
+    #[must_use]
+    pub fn is_written(&self) -> bool {
+        self.writer.is_some()
     }
 
     /// Stops the constant writes.

@@ -85,7 +85,7 @@ fn annotations(household: &Household, began: &BTreeMap<Labels, u64>) -> Result<B
 }
 
 /// Runs promtool with these expectations, and returns what it says.
-fn run(household: &Household, expectations: &str) -> Result<String> {
+pub(crate) fn run(household: &Household, expectations: &str) -> Result<String> {
     let mut text = format!(
         "rule_files: ['{}/rules/essential/*.yaml']\nevaluation_interval: {interval}m\ntests:\n  - interval: {interval}m\n    input_series:\n",
         checkout().display(),

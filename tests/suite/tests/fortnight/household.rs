@@ -14,7 +14,7 @@ pub(super) const HOUR: u64 = 60;
 pub(super) const DAY: u64 = 24 * HOUR;
 
 /// The samples of all hosts. Times are minutes since midnight of the first day.
-pub(super) struct Household {
+pub(crate) struct Household {
     /// The minutes between two scrapes.
     pub(super) interval: u64,
     /// How long it is observed.
@@ -25,11 +25,16 @@ pub(super) struct Household {
 }
 
 impl Household {
-    pub(super) fn new(minutes: u64, interval: u64) -> Result<Self> {
+    pub(crate) fn new(minutes: u64, interval: u64) -> Result<Self> {
         let folder = checkout().join("rules/essential");
         let files = tree::files(&folder, ".yaml")?;
         let rules = files.iter().map(|file| tree::read(&folder.join(file))).collect::<Result<String>>()?;
         Ok(Self { interval, minutes, series: BTreeMap::new(), rules })
+    }
+
+    /// Whether the rules mention a metric.
+    pub(crate) fn uses(&self, name: &str) -> bool {
+        name.contains('_') && self.rules.contains(name)
     }
 
     /// The scrapes in a part of the time.
@@ -39,7 +44,7 @@ impl Household {
     }
 
     /// A series of a host gets a value, which may depend on the time in seconds.
-    pub(super) fn set(&mut self, host: &str, series: &str, time: Range<u64>, value: impl Fn(f64) -> f64) {
+    pub(crate) fn set(&mut self, host: &str, series: &str, time: Range<u64>, value: impl Fn(f64) -> f64) {
         let (name, labels) = series.split_once('{').unwrap_or((series, "}"));
         let comma = if labels == "}" { "" } else { "," };
         let job = if name == "up" && host == "router" { "gjallarhorn-router" } else { "gjallarhorn-exporter" };
@@ -62,7 +67,7 @@ impl Household {
                 continue;
             };
             let name = series.split('{').next().unwrap_or_default();
-            if name.contains('_') && self.rules.contains(name) {
+            if self.uses(name) {
                 let is_time = name.ends_with("_timestamp_seconds") && value > 0.0;
                 let start = (time.start * 60) as f64;
                 // Some pages are made of files that were recorded weeks before.

@@ -3,9 +3,11 @@
 #![expect(clippy::print_stdout, reason = "a person reads how many answers were yes")]
 
 use anyhow::{Context, Result, ensure};
-use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Installation};
+use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Installation, Kubernetes};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::quorum::faults;
+
+const VERSION: &str = "v1.32.3";
 
 fn install(cluster: &Cluster, installations: &[Installation]) -> Result<Vec<HostExporter>> {
     cluster.nodes().iter().zip(installations).map(|(node, how)| HostExporter::start(node, *how)).collect()
@@ -19,8 +21,14 @@ fn ask(cluster: &Cluster, exporter: &HostExporter, how: Installation, node: &str
 
 /// Asks each exporter in turn about pi-2, and then about pi-3, for which the yes to pi-2 must count.
 fn answers_by_name(cluster: &Cluster, installations: [Installation; 3], questions: usize) -> Result<()> {
+    let mut kubernetes = Kubernetes::start()?;
+    cluster.nodes().iter().try_for_each(|node| kubernetes.join(node, VERSION, false))?;
+    // A worker without an exporter, as with the chart.
+    kubernetes.register("pi-9", 9, true)?;
+    kubernetes.report("pi-9", VERSION, true)?;
     faults::wait_until_settled(cluster)?;
     let exporters = install(cluster, &installations)?;
+    wait_for(&exporters[1], "quorum_worker_info", &[r#"node="pi-9""#])?;
     let ask = |number: usize, node| ask(cluster, &exporters[number % 3], installations[number % 3], node);
     until("a first yes", DEFAULT_TIMEOUT, || (ask(0, "pi-2").ok()?.0 == 0).then_some(()))
         .with_context(|| format!("{:?}", ask(0, "pi-2")))?;
