@@ -19,6 +19,8 @@ const DISKS: usize = 12;
 #[derive(Debug)]
 struct Top {
     is_mirror: bool,
+    /// ZFS gives no spare to a special vdev.
+    is_special: bool,
     /// The disks in each of its places, and whether they are ONLINE.
     places: Vec<Vec<(usize, bool)>>,
 }
@@ -36,12 +38,13 @@ impl Top {
 }
 
 fn tops(status: &str) -> Result<Vec<Top>> {
-    let mut tops: Vec<Top> = Vec::new();
+    let (mut tops, mut is_special) = (Vec::<Top>::new(), false);
     for line in status.lines().filter_map(|line| line.strip_prefix('\t')).take_while(|line| !line.starts_with("spares"))
     {
         let (depth, name) = (line.len() - line.trim_start().len(), line.trim_start());
+        is_special |= name.starts_with("special");
         if depth == 2 && (name.starts_with("mirror-") || name.starts_with("raidz2-")) {
-            tops.push(Top { is_mirror: name.starts_with("mirror"), places: Vec::new() });
+            tops.push(Top { is_mirror: name.starts_with("mirror"), is_special, places: Vec::new() });
         }
         let Some(top) = tops.last_mut().filter(|_| depth >= 4) else { continue };
         if depth == 4 {
@@ -79,7 +82,8 @@ fn failures(tops: &mut [Top], dice: &mut Dice) -> Result<String> {
         let victim = pick(dice, &sound).filter(|_| !has_lost || dice.chance(if count == 0 { 700 } else { 350 }));
         let Some(victim) = victim else { break };
         write!(line, "{} tank {victim}; ", if dice.chance(250) { "lose" } else { "fault" })?;
-        let is_spared = !is_covered(tops) && dice.chance(500);
+        let is_special = tops.iter().any(|top| top.is_special && top.disks().any(|disk| disk == victim));
+        let is_spared = !is_special && !is_covered(tops) && dice.chance(600);
         let place = tops.iter_mut().flat_map(|top| &mut top.places).find(|place| place[0].0 == victim);
         let place = place.context("the disk has a place")?;
         place[0].1 = false;
