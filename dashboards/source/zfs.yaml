@@ -117,6 +117,17 @@ rows:
           - {of: condition, as: Complaint, fits: 23, steps: [orange]}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
+      - kind: table
+        title: Hot spares
+        about: By what they are doing.
+        size: [12, 8]
+        list: state
+        ask: [{expr: "@scraped(zfs_pool_spares{@}) > 0"}]
+        columns:
+          - {of: state, as: State, steps: [orange], words: {avail: available green, none: none blue}}
+          - {of: instance, as: Host}
+          - {of: pool, as: Pool}
+          - {of: A, as: Spares}
       - kind: lines
         title: New errors of disks
         about: Read, write and checksum errors as they come. A disk that goes on is to be replaced, after its cable was tried.
@@ -149,20 +160,10 @@ rows:
       - kind: lines
         title: Time the group of writes under way has taken
         about: Seconds are normal. A minute and more means that disks neither answer nor fail, while the pool says ONLINE.
+        size: [24, 7]
         unit: s
         steps: [green, red 60]
         ask: [{expr: "zfs_pool_txg_syncing_seconds{@}", legend: "{{instance}} {{pool}}"}]
-      - kind: table
-        title: Hot spares
-        about: By what they are doing.
-        size: [12, 8]
-        list: state
-        ask: [{expr: "@scraped(zfs_pool_spares{@}) > 0"}]
-        columns:
-          - {of: state, as: State, steps: [orange], words: {avail: available green, none: none blue}}
-          - {of: instance, as: Host}
-          - {of: pool, as: Pool}
-          - {of: A, as: Spares}
 
   - row: Scrub and resilver
     panels:
