@@ -107,6 +107,7 @@ terms:
       and on (job, instance) up == 1
       unless on (instance, pool, vdev) zfs_vdev_aux{reason="spared"}
     ))
+  largest: topk(10, max by (instance, dataset) (zfs_dataset_own_bytes{@} and on (job, instance) up == 1))
   # Per second, of the series %1 by the labels %2.
   disk_rate: sum by (%2) (rate(%1[10m]))
   overdue: backup_deadline_timestamp_seconds{%1} < time() unless backup_paused == 1

@@ -203,6 +203,29 @@ rows:
 
   - row: Space
     panels:
+      - kind: table
+        title: Largest datasets
+        about: The ten that use most, with their snapshots and without the datasets below them.
+        size: [14, 10]
+        by: [instance, dataset]
+        ask:
+          - {expr: "sort_desc(@largest)"}
+          - {expr: "max by (instance, dataset) (zfs_dataset_used_by_snapshots_bytes{@}) and @largest"}
+        columns:
+          - {of: A, as: Uses, unit: bytes}
+          - {of: instance, as: Host}
+          - {of: dataset, as: Dataset, fits: 18}
+          - {of: B, as: Snapshots, unit: bytes}
+      - kind: table
+        title: Quotas
+        about: The ten fullest. At 100 % writes to the dataset fail.
+        size: [10, 10]
+        ask:
+          - expr: topk(10, max by (instance, dataset) (@scraped(zfs_dataset_quota_used_ratio{@})))
+        columns:
+          - {of: A, as: Used, unit: percentunit, steps: [green, orange 0.9]}
+          - {of: instance, as: Host}
+          - {of: dataset, as: Dataset, fits: 18}
       - kind: lines
         title: Used
         about: The part that can no longer be written. Above 90 % ZFS gets slow, at 100 % writes fail.

@@ -46,6 +46,9 @@ const EXCUSED: &[(&str, &str, &str)] = &[
     ("gjallarhorn-quorum", "quorum_store_db_bytes", "it is read from that snapshot"),
     ("gjallarhorn-quorum", "quorum_ha_reason", "the cluster is healthy; `shown` has one that is not"),
     ("gjallarhorn-watching", "min_over_time(gjallarhorn_source_up", "no source fails; `shown` has some that do"),
+    ("gjallarhorn-zfs", "sort_desc((topk(10", "these recordings have no datasets; `shown` has some"),
+    ("gjallarhorn-zfs", "zfs_dataset_used_by_snapshots_bytes", "the same"),
+    ("gjallarhorn-zfs", "zfs_dataset_quota_used_ratio", "the same"),
     ("gjallarhorn-zfs", "offset 4d", "the forecast needs four days of data"),
 ];
 
