@@ -5,7 +5,7 @@
 
 mod cluster;
 mod kopia;
-mod kubernetes;
+pub(crate) mod kubernetes;
 mod minio;
 mod velero;
 

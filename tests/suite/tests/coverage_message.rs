@@ -104,6 +104,36 @@ fn five_are_one_message_and_a_sixth_is_the_next() -> Result<()> {
     Ok(())
 }
 
+/// The exporter in the cluster and that on the server, with the real programs. Only `make prove` runs this.
+#[test]
+#[ignore = "needs root, a virtual machine with OpenZFS, a Kubernetes API server and promtool"]
+fn of_twelve_claims_and_twenty_datasets_exactly_five_are_named() -> Result<()> {
+    let pages =
+        [("pi-1", crate::backup::kubernetes::twelve_claims()?), ("odin", crate::guest::coverage::twenty_datasets()?)];
+    let mut input = Vec::new();
+    for (host, page) in &pages {
+        for (series, value) in
+            page.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.rsplit_once(' '))
+        {
+            let (name, labels) = series.split_once('{').unwrap_or((series, "}"));
+            let series = format!(r#"{name}{{job="exporter",instance="{host}",{labels}"#);
+            input.push(json!({"series": series, "values": format!("{value}x{HOUR}")}));
+        }
+    }
+    let messages = messages(&input, HOUR, 50)?;
+    let [message] = messages.as_slice() else { panic!("{} messages", messages.len()) };
+    let five = [
+        "claim home/notebook has no backup, no watched backup includes it",
+        "claim home/paperless has no backup, Velero skips hostPath volumes",
+        "dataset tank/data/new has no backup, it is not replicated with its parent",
+        "dataset tank/only-snapshots has no backup, its copies are on the same pool",
+        "dataset tank/srv/downloads has no backup, restic excludes it",
+    ];
+    assert!(five.iter().all(|words| message.text.contains(words)), "{}", message.text);
+    assert!(message.line.starts_with("🔵 5 info alerts."), "{}", message.line);
+    Ok(())
+}
+
 #[test]
 #[ignore = "needs promtool"]
 fn three_hundred_are_one_message_with_a_file() -> Result<()> {

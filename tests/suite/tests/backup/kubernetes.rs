@@ -208,9 +208,8 @@ fn every_schedule_that_kubernetes_accepts_is_read() -> Result<()> {
     Ok(())
 }
 
-#[test]
-#[ignore = "needs a Kubernetes API server"]
-fn of_twelve_claims_those_that_velero_leaves_out_are_named() -> Result<()> {
+/// The page of an exporter for twelve claims, of which Velero leaves out two, after a check of what it says about each.
+pub(crate) fn twelve_claims() -> Result<String> {
     let node = Node::start()?;
     node.configure(VELERO)?;
     // The backup begins after the claims were created.
@@ -232,5 +231,5 @@ fn of_twelve_claims_those_that_velero_leaves_out_are_named() -> Result<()> {
     ];
     assert_eq!((covered.len(), others.iter().map(|labels| labels.as_str()).collect::<Vec<_>>()), (9, expected.into()));
     assert!(node.exporter(&["explain", "backup"])?.contains("Velero skips hostPath volumes"));
-    Ok(())
+    node.sorted_page()
 }

@@ -30,9 +30,8 @@ fn states(page: &Page) -> BTreeMap<&str, Vec<(&str, &str)>> {
     states
 }
 
-#[test]
-#[ignore = "needs root and a virtual machine with OpenZFS"]
-fn exactly_the_datasets_without_a_copy_are_named() -> Result<()> {
+/// The page of the server's exporter, after a check of what it says about each dataset.
+pub(crate) fn twenty_datasets() -> Result<String> {
     let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
     Program::new("restic", checkout().join("tests/rig/restic/restic.sh")).args(["trixie", "version"]).run(TIMEOUT)?;
     let port = free_port()?;
@@ -63,5 +62,6 @@ fn exactly_the_datasets_without_a_copy_are_named() -> Result<()> {
     assert_eq!(counts, [("copy", 7), ("covered", 17), ("none", 3), ("scratch", 1)], "{states:#?}");
     let mounts = guest.shell(&format!("cat /proc/$(systemctl show -P MainPID {UNIT})/mountinfo"))?;
     ensure!(mounts.contains("/tank/srv") && !mounts.contains("/eva"), "the unit sees the mounts below /home");
-    guest.no_kernel_fault()
+    guest.no_kernel_fault()?;
+    Ok(page.text.clone())
 }
