@@ -26,7 +26,7 @@ RIG = TOP / "tests/rig/zfs/rig.sh"
 NODE_EXPORTER = ["--collector.disable-defaults", "--collector.zfs", "--web.disable-exporter-metrics"]
 TRACED = 20
 RESULT = HERE / "results" / "zfs-guest.md"
-BY_HAND = "<!-- What stands below is written by hand and kept. -->"
+BY_HAND = "<!-- What stands below is kept by the next run. -->"
 # Title, key, unit, and the limit for the ratio, if there is one.
 ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", 0.15),
         ("– of it our child", "child_gzip_us", "µs", None),

@@ -3,17 +3,18 @@
 #
 # Default targets: x86_64 and aarch64, musl. Zig is the C compiler and the linker for both, because with musl linked by rust-lld
 # copying memory is three times slower. Zig and cargo-zigbuild are downloaded from PyPI into the cache.
+# Zig 0.15 has musl's allocator. That of Zig 0.17 keeps freed blocks, and the exporter needs half as much memory again: see DESIGN.md.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 targets=("$@")
 [ $# -gt 0 ] || targets=(x86_64-unknown-linux-musl aarch64-unknown-linux-musl)
-zig=$GJALLARHORN_CACHE/zig-0.17.1
+zig=$GJALLARHORN_CACHE/zig-0.15.2
 
 # Installs cargo-zigbuild and zig in a Python environment in the cache. The file `whole` marks a complete installation.
 tools() {
   [ ! -e "$zig/whole" ] || return 0
   python3 -m venv --clear "$zig" 2>/dev/null || fail "Python's venv is missing. Run: apt-get install -y python3-venv" 69
-  "$zig/bin/pip" --disable-pip-version-check install ziglang==0.17.1 cargo-zigbuild==0.24.0 >&2
+  "$zig/bin/pip" --disable-pip-version-check install ziglang==0.15.2 cargo-zigbuild==0.24.0 >&2
   touch "$zig/whole"
 }
 
