@@ -2,6 +2,7 @@
 //!
 //! If a value is unknown, there is no sample. It is never written as 0 or as the last known value.
 
+mod scans;
 #[cfg(test)]
 mod tests;
 
@@ -10,9 +11,7 @@ use std::collections::BTreeSet;
 use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 use gjallarhorn_zfs::parse::conditions::Conditions;
 use gjallarhorn_zfs::parse::layout::VdevStats;
-use gjallarhorn_zfs::parse::model::{
-    Aux, Condition, Copying, Pool, Scan, ScanFunction, ScanResult, SpareState, Vdev, VdevState,
-};
+use gjallarhorn_zfs::parse::model::{Aux, Condition, Pool, SpareState, Vdev, VdevState};
 use gjallarhorn_zfs::parse::redundancy;
 use gjallarhorn_zfs::source::machine::PoolFiles;
 
@@ -42,7 +41,7 @@ pub(crate) fn report_with_disks(
     let mut out = Snapshot::builder(SERIES_LIMIT);
     pool_samples(name, report, &mut out);
     condition_samples(name, conditions, &mut out);
-    scan_samples(name, report, now, &mut out);
+    scans::samples(name, report, now, &mut out);
     vdev_samples(name, report, &mut out);
     disks::samples(disks, &mut out);
     io::samples(name, report, &mut out);
@@ -291,78 +290,6 @@ fn condition_samples(name: &str, conditions: &Conditions, out: &mut SnapshotBuil
         out.push_some(&f::POOL_CONDITION, [name, condition.word()], conditions.get(*condition));
     }
     out.push_some(&f::POOL_HEALTHY, [name], conditions.healthy());
-}
-
-/// The running or last scrub or resilver. The last complete ones are in the history, see [`live`].
-fn scan_samples(name: &str, pool: &Pool, now: u64, out: &mut SnapshotBuilder) {
-    if pool.root.is_none() {
-        return;
-    }
-    for function in ScanFunction::ALL {
-        activity(name, pool, *function, out);
-    }
-    if let Some(scan) = &pool.scan {
-        last(name, scan, out);
-        progress(name, scan, now, out);
-    }
-    copies(name, pool, out);
-}
-
-/// Every kind of scan has a sample, which is 0 when none is running.
-fn activity(name: &str, pool: &Pool, function: ScanFunction, out: &mut SnapshotBuilder) {
-    let scan = pool.scan.as_ref().filter(|scan| scan.function == function).map(|scan| (scan.result, scan.paused));
-    let errors = pool.error_scrub.as_ref().filter(|_| function == ScanFunction::ErrorScrub);
-    let last = scan.or(errors.map(|scrub| (scrub.result, scrub.paused)));
-    let running = last.is_some_and(|(result, _)| result == ScanResult::Running);
-    out.push(&f::SCAN_ACTIVE, [name, function.word()], running);
-    out.push(&f::SCAN_PAUSED, [name, function.word()], running && last.is_some_and(|(_, paused)| paused));
-}
-
-fn last(name: &str, scan: &Scan, out: &mut SnapshotBuilder) {
-    let (function, result) = (scan.function.word(), scan.result.word());
-    out.push_some(&f::SCAN_START, [name, function, result], scan.start);
-    out.push_some(&f::SCAN_END, [name, function, result], scan.end);
-    out.push_some(&f::SCAN_TOTAL_BYTES, [name, function], scan.total);
-    out.push_some(&f::SCAN_ISSUED_BYTES, [name, function], scan.issued);
-    out.push_some(&f::SCAN_REPAIRED_BYTES, [name, function], scan.repaired);
-    out.push_some(&f::SCAN_ERRORS, [name, function], scan.errors);
-}
-
-fn progress(name: &str, scan: &Scan, now: u64, out: &mut SnapshotBuilder) {
-    if scan.result != ScanResult::Running {
-        return;
-    }
-    let function = scan.function.word();
-    let ratio = scan.issued.zip(scan.total).and_then(|(issued, total)| part(issued, total));
-    out.push_some(&f::SCAN_PROGRESS_RATIO, [name, function], ratio);
-    out.push_some(&f::SCAN_REMAINING_SECONDS, [name, function], remaining(scan, now));
-}
-
-/// The time until the scan ends, calculated as in `zpool status`: the rest at the speed of the current pass, without its
-/// pauses. Unknown while paused, in the first seconds, and when more was read than estimated.
-fn remaining(scan: &Scan, now: u64) -> Option<f64> {
-    if scan.paused {
-        return None;
-    }
-    let elapsed = now.checked_sub(scan.pass_start?)?.checked_sub(scan.pass_paused.unwrap_or(0))?;
-    let left = scan.total?.checked_sub(scan.issued?)?;
-    let issued = scan.pass_issued.filter(|issued| *issued > 0)?;
-    (elapsed > 0).then(|| float(left) * float(elapsed) / float(issued))
-}
-
-fn copies(name: &str, pool: &Pool, out: &mut SnapshotBuilder) {
-    for top in pool.tops() {
-        let here = |copy: &&Copying| copy.vdev.is_some() && copy.vdev == top.id;
-        let labels = [name, top.name.as_str()];
-        out.push_some(&f::REBUILD_PROGRESS_RATIO, labels, top.rebuild.as_ref().and_then(done));
-        out.push_some(&f::EXPANSION_PROGRESS_RATIO, labels, pool.expansion.as_ref().filter(here).and_then(done));
-        out.push_some(&f::REMOVAL_PROGRESS_RATIO, labels, pool.removal.as_ref().filter(here).and_then(done));
-    }
-}
-
-/// The progress of a copy; `None` if it has ended.
-fn done(copy: &Copying) -> Option<f64> {
-    if copy.result == ScanResult::Running { part(copy.done?, copy.total?) } else { None }
 }
 
 /// The ratio, at most 1: the total is an estimate and may be exceeded.

@@ -1,3 +1,6 @@
+use gjallarhorn_zfs::parse::model::{Scan, ScanFunction, ScanResult};
+
+use super::scans::remaining;
 use super::*;
 
 fn running() -> Scan {
