@@ -45,6 +45,14 @@ impl Guest {
         Self::boot(rig("start").args(["--init", "systemd"]), ports)
     }
 
+    /// The same with the disks of `rig.sh start --smart` instead of the usual ones.
+    ///
+    /// # Errors
+    /// As [`Guest::start`].
+    pub fn start_with_smart_disks(ports: &[(u16, u16)]) -> Result<Self> {
+        Self::boot(rig("start").args(["--init", "systemd", "--disks", "1", "--smart"]), ports)
+    }
+
     fn boot(mut program: Program, ports: &[(u16, u16)]) -> Result<Self> {
         let guest = Self { folder: temporary()? };
         for (here, there) in ports {

@@ -11,6 +11,7 @@
 #                       count: its clock runs by instructions, 2 ns each, whatever else this machine does
 #     --init systemd    boot it like an installed Debian, with systemd and its services (default: only the
 #                       agent that runs commands)
+#     --smart           also disks for smartctl: two NVMe, of which one is failing, one SATA, and one behind a MegaRAID
 #   rig.sh exec [--timeout S] DIR -- COMMAND...   run it there as root; output and exit status are its own
 #   rig.sh spawn DIR -- COMMAND...                the same without waiting; prints a JOB
 #   rig.sh wait [--timeout S] DIR JOB             output and exit status of a JOB (default 120 s, then 124)
@@ -27,7 +28,7 @@ export PATH=$PATH:/usr/sbin:/sbin
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
 fail() { echo "rig.sh: $2" >&2; exit "$1"; }
-usage() { sed -n '2,26s/^# \{0,1\}//p' "$here/rig.sh" >&2; exit 64; }
+usage() { sed -n '2,27s/^# \{0,1\}//p' "$here/rig.sh" >&2; exit 64; }
 alive() { [ -s "$1/pid" ] && kill -0 "$(cat "$1/pid")" 2>/dev/null; }
 
 # KVM only where the processor's own virtualisation is behind it: other back ends take a stock guest
@@ -51,6 +52,19 @@ disk_options() { # one -drive and -device pair per disk into qemu_disks
   done
 }
 
+smart_options() { # adds the disks of --smart to qemu_disks
+  local name
+  mkdir -p "$dir/disks"
+  for name in good failing sata raid; do
+    [ -e "$dir/disks/$name" ] || truncate -s "$size" "$dir/disks/$name"
+    qemu_disks+=(-drive "if=none,id=$name,file=$dir/disks/$name,format=raw,cache=unsafe")
+  done
+  # The warning 4 is "reliability degraded".
+  qemu_disks+=(-device "nvme,drive=good,serial=RIGNVMEGOOD" -device "nvme,drive=failing,serial=RIGNVMEK7PZ,smart_critical_warning=4"
+    -device "ahci,id=ahci" -device "ide-hd,bus=ahci.0,drive=sata,serial=RIGSATA0001"
+    -device "megasas-gen2,id=perc" -device "scsi-hd,bus=perc.0,drive=raid,serial=RIGPERC0002")
+}
+
 launch() {
   local cpu forwards systemd root=$image/root.img snapshot=on
   case $accel in
@@ -61,6 +75,7 @@ launch() {
   esac
   forwards=$(printf '%s\n' "${ports[@]:-}" | sed -n 's/^\([0-9]*\):\([0-9]*\)$/,hostfwd=tcp:127.0.0.1:\1-:\2/p' | tr -d '\n')
   disk_options
+  [ -z "$smart" ] || smart_options
   # On a busy machine everything takes minutes. Nothing in the image needs an update at the first boot.
   systemd='systemd.condition_needs_update=0 systemd.default_timeout_start_sec=900 systemd.default_device_timeout_sec=900'
   # It keeps its root disk over a restart.
@@ -79,13 +94,13 @@ launch() {
 }
 
 start() {
-  local suite=${GJALLARHORN_GUEST:-trixie} ports=() disks=12 size=1G mem=1024 smp=2 accel lifetime=3600 init=agent dir image
+  local suite=${GJALLARHORN_GUEST:-trixie} ports=() disks=12 size=1G mem=1024 smp=2 accel lifetime=3600 init=agent smart='' dir image
   accel=$(accelerator)
   while [ $# -gt 1 ]; do
     case $1 in
       --suite) suite=$2 ;; --port) ports+=("$2") ;; --disks) disks=$2 ;; --disk-size) size=$2 ;;
       --mem) mem=$2 ;; --smp) smp=$2 ;; --accel) accel=$2 ;; --lifetime) lifetime=$2 ;;
-      --init) init=$2 ;; *) usage ;;
+      --init) init=$2 ;; --smart) smart=1 && shift && continue ;; *) usage ;;
     esac
     shift 2
   done
@@ -99,7 +114,7 @@ start() {
   mkdir "$dir/ctl"
   mkfifo "$dir/port.in" "$dir/port.out"
   [ "$init" != systemd ] || cp --sparse=always "$image/root.img" "$dir/root.img"
-  declare -p image ports disks size mem smp accel lifetime init >"$dir/machine"
+  declare -p image ports disks size mem smp accel lifetime init smart >"$dir/machine"
   launch
   await_ready || { "$here/rig.sh" stop "$dir"; fail 125 "the guest never got ready; the end of its console is above"; }
 }
