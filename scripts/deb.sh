@@ -7,6 +7,7 @@ maintainer="${DEBFULLNAME:-Gjallarhorn} <${DEBEMAIL:-nobody@gjallarhorn.invalid}
 homepage=${GJALLARHORN_HOME:+$'\n'Homepage: $GJALLARHORN_HOME}
 declare -A states=([gjallarhorn-exporter]=gjallarhorn [gjallarhorn-router]=gjallarhorn-router)
 declare -A users=([gjallarhorn-exporter]='' [gjallarhorn-router]=gjallarhorn)
+declare -A suggests=([gjallarhorn-exporter]=$'\nSuggests: smartmontools' [gjallarhorn-router]='')
 declare -A summaries=(
   [gjallarhorn-exporter]='Prometheus exporter for ZFS, Raspberry Pi, MicroK8s and backups'
   [gjallarhorn-router]='alert router from Alertmanager to Discord, mail and ntfy'
@@ -75,7 +76,7 @@ Version: $version
 Architecture: $2
 Maintainer: $maintainer
 Installed-Size: $(du -sk --apparent-size "$tree/usr" "$tree/etc" | awk '{ n += $1 } END { print n }')
-Depends: init-system-helpers (>= 1.54~), passwd, systemd
+Depends: init-system-helpers (>= 1.54~), passwd, systemd${suggests[$1]}
 Section: net
 Priority: optional$homepage
 Description: ${summaries[$1]}
@@ -85,7 +86,7 @@ CONTROL
 }
 
 pack() { # PACKAGE ARCHITECTURE
-  local file="dist/$1_${version}_$2.deb"
+  local file="dist/$1_${version}_$2.deb" unit
   tree=$(mktemp -d)
   trap 'rm -rf "$tree"' EXIT
   put 755 "dist/${targets[$2]}/$1" "usr/bin/$1"
@@ -95,6 +96,8 @@ pack() { # PACKAGE ARCHITECTURE
   if [ "$1" = gjallarhorn-router ]; then
     put 644 deploy/debian/sysusers.conf "usr/lib/sysusers.d/$1.conf"
     put 644 rules/inhibitions.yaml "usr/share/$1/inhibitions.yaml"
+  else
+    for unit in gjallarhorn-smart.{service,timer}; do put 644 "deploy/systemd/$unit" "usr/lib/systemd/system/$unit"; done
   fi
   printf '%s: %s\n' "$1" statically-linked-binary "$1" 'embedded-library libyaml *' |
     install -D -m 644 /dev/stdin "$tree/usr/share/lintian/overrides/$1"

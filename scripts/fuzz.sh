@@ -16,6 +16,7 @@ seeds() { # TARGET
     journal) ls alert-router/engine/fixtures/format-1/* ;;
     pool_stats) ls common/zfs/fixtures/*/*/dev/zfs/*_stats ;;
     kstat) ls common/zfs/fixtures/*/healthy/proc/spl/kstat/zfs/*/{state,txgs} common/zfs/fixtures/*/io/proc/spl/kstat/zfs/zil ;;
+    smart) ls exporters/zfs/fixtures/smart/*.json ;;
     s3_list) ls exporters/backup/fixtures/s3/*.xml fuzz/seeds/s3_list/* ;;
     kubernetes) ls exporters/backup/fixtures/kubernetes/*.json fuzz/seeds/kubernetes/* ;;
     restic_snapshot) ls exporters/backup/fixtures/kopia/*.json fuzz/seeds/restic_snapshot/* ;;

@@ -51,6 +51,13 @@ groups:
           smartctl_device_smart_status == 0
           or floor(smartctl_device_critical_warning / 4) % 4 > 0
           or smartctl_device_available_spare < smartctl_device_available_spare_threshold
+        )
+        # With the serial number, the alerts of the smart role can tell that this is the same disk.
+        * on (job, instance, device) group_left (serial) (
+          topk by (job, instance, device) (1, group by (job, instance, device, serial) (
+            label_replace(smartctl_device, "serial", "$1", "serial_number", "(.*)") and on (serial) smart_disk_info
+          ))
+          or on (job, instance, device) group by (job, instance, device) (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
         ),
         "alert_id", "/", "job", "instance", "device"
       ), "alert_state", "fault", "", "")

@@ -234,7 +234,8 @@ groups:
             )
           )
         )
-        and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1,
+        and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
+        unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"},
         "alert_id", "/", "job", "instance", "role", "source"
       ), "alert_state", "fault", "", "")
       # Without the fault, an alert ends only if data shows health.

@@ -29,6 +29,17 @@ exporter:
     requests: {cpu: 10m, memory: 16Mi}
     limits: {memory: 64Mi}
 
+# The health of the disks (SMART and NVMe). A privileged pod without network runs the node's own smartctl as root, and the exporter reads
+# its file. Install smartmontools on these nodes. Its settings are `smart` in `exporter.config`: docs/zfs/smart.md in the sources
+smart:
+  enabled: false
+  nodeSelector: {kubernetes.io/os: linux}
+  tolerations: [{operator: Exists}]
+  affinity: {}
+  resources:
+    requests: {cpu: 10m, memory: 16Mi}
+    limits: {memory: 128Mi}
+
 # Metrics about the datastore of MicroK8s (dqlite), from each control plane node.
 # Only for MicroK8s, with dqlite or etcd. On k3s and kubeadm, use the package: docs/etcd.md in the sources
 quorum:

@@ -101,6 +101,17 @@ pub(crate) struct SetupFlags {
     /// Remove everything that `setup` made
     #[arg(long)]
     pub(crate) undo: bool,
+    /// Also start the timer that reads the health of the disks with smartctl, as root and without network
+    #[arg(long, conflicts_with = "undo")]
+    pub(crate) smart: bool,
+}
+
+/// Flags of `read-smart`.
+#[derive(Clone, Copy, Debug, Args)]
+pub(crate) struct SmartFlags {
+    /// For a privileged container: change into --root, run the smartctl that is there, and repeat every 10 minutes
+    #[arg(long)]
+    pub(crate) container: bool,
 }
 
 /// What to do.
@@ -165,6 +176,10 @@ pub(crate) enum Verb {
     /// Says what this host has and what the service needs to read it, asks, and does it: a drop-in for the unit, backups in
     /// the configuration file, a restart. Prints the scrape job for Prometheus. Can be run again at any time.
     Setup(SetupFlags),
+    /// Read the health of the disks with smartctl, for the role smart; gjallarhorn-smart.timer runs this
+    ///
+    /// Needs root and smartmontools. Wakes no disk that is asleep. Writes /var/lib/gjallarhorn-smart/disks.json.
+    ReadSmart(SmartFlags),
     /// Record what the roles zfs, pi and node read, for a bug report
     ///
     /// Writes an archive that --root replays on any machine, and says what is in it. Passwords, keys, arguments of programs and the

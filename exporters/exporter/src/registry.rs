@@ -53,6 +53,7 @@ roles! {
     quorum = gjallarhorn_role_quorum::exporter;
     backup = gjallarhorn_role_backup::exporter;
     house = gjallarhorn_role_house::exporter;
+    smart = gjallarhorn_role_zfs::smart::exporter;
 }
 
 /// The port when several roles are served.

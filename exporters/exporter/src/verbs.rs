@@ -7,6 +7,7 @@ pub(crate) mod explain;
 mod families;
 mod manual;
 mod once;
+mod read_smart;
 mod record;
 mod run;
 mod running;
@@ -49,6 +50,7 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         Verb::Record { file } => record::run(&options, paths, &file),
         Verb::Run(job) => run::run(&options, &job),
         Verb::Setup(flags) => setup::run(&options, paths, &flags),
+        Verb::ReadSmart(flags) => read_smart::run(&options, paths, flags),
         Verb::Rules(to) => to.write_rules().and_then(|text| print(&text)).map(|()| ExitCode::SUCCESS),
         Verb::Dashboards(to) => to.write_dashboards().and_then(|text| print(&text)).map(|()| ExitCode::SUCCESS),
         Verb::Completions { shell } => manual::completions(shell),

@@ -3,7 +3,6 @@
 mod disks;
 mod forecast;
 
-use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::time::Duration;
 
@@ -41,7 +40,7 @@ pub(crate) fn text(zfs: &Zfs, now: Timestamp) -> String {
         let _ = writeln!(out, "\nPool {removed} was exported or destroyed {age}.");
     }
     let rows = zfs.results.health(now);
-    let temperatures = BTreeMap::new();
+    let temperatures = crate::smart::temperatures(zfs.machine.root(), now);
     for name in &pools {
         let _ = writeln!(out, "\nPool {name}");
         live(zfs, name, now, &mut out);

@@ -8,6 +8,7 @@
 //! - [`disks`]: which physical disk a device of a pool is, and what to call it.
 //! - [`datasets`]: space, quotas and mounts of the datasets, with a poll of their own.
 //! - [`history`]: what is kept over a reboot: the pools that should be present, and their last complete scrub.
+//! - [`smart`]: the role of that name. It names disks in the same way, and also runs on hosts without ZFS.
 //!
 //! The crate `gjallarhorn-zfs` reads and parses the data. Alerts and their texts are in `rules/`.
 
@@ -24,3 +25,4 @@ pub mod observe;
 mod polls;
 pub mod record;
 pub mod role;
+pub mod smart;

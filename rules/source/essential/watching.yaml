@@ -191,7 +191,8 @@ groups:
       - alert: SourceStale
         # Three missed reads and five minutes, or no success at all since the exporter started (then the value is 0). ZFS needs
         # every source. A board or node lacks some by its model, and what it never had is not missed. Nor is the Pi's device
-        # for root, /dev/vcio, where /dev/vcio_gencmd can be read. Backups have BackupUnreadable, which names the target.
+        # for root, /dev/vcio, where /dev/vcio_gencmd can be read. Backups have BackupUnreadable, which names the target,
+        # and SmartReadingOld names the disk.
         numbers: {seconds: 300, missed_reads: 3}
         for: 5m
         expr: |-
@@ -213,6 +214,7 @@ groups:
             )
           )
           and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
+          unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"}
         identity: [job, instance, role, source]
         healthy: |-
           (

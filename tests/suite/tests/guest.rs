@@ -9,6 +9,7 @@ mod install;
 mod libzetta;
 mod record;
 mod replication;
+mod smart;
 mod snapshots;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -6,6 +6,9 @@ exporter:
   config:
     zfs: {expected: [tank]}
     node: {ignore: [swap_off]}
+    smart: {wake: [WD-WCC7K0001]}
+smart:
+  enabled: true
 quorum:
   cluster: home
   config: {nodes: {10.0.0.2: pi-2}}

@@ -66,6 +66,9 @@ spec:
             - {name: usr-lib, mountPath: /host/usr/lib, readOnly: true}
             - {name: run-systemd, mountPath: /host/run/systemd, readOnly: true}
             - {name: run-udev, mountPath: /host/run/udev, readOnly: true}
+            {{- if ($.Values.smart).enabled }}
+            - {name: smart, mountPath: /host/var/lib/gjallarhorn-smart, readOnly: true}
+            {{- end }}
             {{- with $.Values.web.secret }}
             {{- include "gjallarhorn.secretMounts" (list .) | trim | nindent 12 }}
             {{- end }}
@@ -79,6 +82,9 @@ spec:
         - {name: usr-lib, hostPath: {path: /usr/lib}}
         - {name: run-systemd, hostPath: {path: /run/systemd}}
         - {name: run-udev, hostPath: {path: /run/udev}}
+        {{- if ($.Values.smart).enabled }}
+        - {name: smart, hostPath: {path: /var/lib/gjallarhorn-smart, type: DirectoryOrCreate}}
+        {{- end }}
         {{- with $.Values.web.secret }}
         {{- include "gjallarhorn.secretVolumes" (list .) | trim | nindent 8 }}
         {{- end }}

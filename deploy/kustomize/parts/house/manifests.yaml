@@ -169,6 +169,13 @@ spec:
             max by (job, instance, device) (
               smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}
               > min_over_time(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
+            )
+            # With the serial number, the alerts of the smart role can tell that this is the same disk.
+            * on (job, instance, device) group_left (serial) (
+              topk by (job, instance, device) (1, group by (job, instance, device, serial) (
+                label_replace(smartctl_device, "serial", "$1", "serial_number", "(.*)") and on (serial) smart_disk_info
+              ))
+              or on (job, instance, device) group by (job, instance, device) (smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"})
             ),
             "alert_id", "/", "job", "instance", "device"
           ), "alert_state", "fault", "", "")

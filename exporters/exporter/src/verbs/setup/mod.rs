@@ -3,6 +3,7 @@
 //! - [`rights`]: what the service needs on this host, as a drop-in of its unit. [`firmware`]: the rule of udev for a Pi.
 //! - [`backups`]: which backups to watch. [`house`]: whether to watch the UPS and the internet. [`edit`]: adds them to the
 //!   configuration file.
+//! - [`smart`]: whether to start the timer that reads the health of the disks.
 //! - [`service`]: restarts the service, and says what it reads.
 
 mod backups;
@@ -11,6 +12,7 @@ mod firmware;
 mod house;
 mod rights;
 mod service;
+mod smart;
 
 use std::fs;
 use std::io::{self, Write as _};
@@ -54,16 +56,19 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
     let candidates = selection::candidates(options, &settings, paths, &seen);
     let changes =
         if flags.undo { undo(options, paths)? } else { changes(options, paths, flags, &settings, &candidates)? };
+    let timer = smart::step(&paths.root, flags)?;
+    let is_unchanged = changes.is_empty() && timer.is_none();
     if flags.dry_run {
-        return print_only(&paths.root, &changes);
+        return print_only(&paths.root, &changes, timer);
     }
-    if !changes.is_empty() && !flags.yes && !is_confirmed()? {
+    if !is_unchanged && !flags.yes && !is_confirmed()? {
         print("Nothing was changed.\n")?;
         return Ok(ExitCode::SUCCESS);
     }
     changes.iter().try_for_each(Change::apply)?;
     firmware::apply(&paths.root, &changes)?;
-    if changes.is_empty() && service::is_serving(options) {
+    timer.into_iter().try_for_each(smart::Step::apply)?;
+    if is_unchanged && service::is_serving(options) {
         print("\nNothing had to be changed. The service is running:\n")?;
     } else {
         service::restart(options)?;
@@ -175,12 +180,12 @@ impl Change {
 }
 
 /// `--dry-run`: the commands that would follow. The files were printed before.
-fn print_only(root: &Path, changes: &[Change]) -> anyhow::Result<ExitCode> {
+fn print_only(root: &Path, changes: &[Change], timer: Option<smart::Step>) -> anyhow::Result<ExitCode> {
     let udev = firmware::commands(root, changes).into_iter().map(|arguments| format!("    udevadm {arguments}\n"));
-    let commands: String =
-        udev.chain(service::RESTART.map(|arguments| format!("    systemctl {}\n", arguments.join(" ")))).collect();
-    let text = if changes.is_empty() { "Nothing has to be changed.\n" } else { "Then:\n\n" };
-    print(&format!("\n{text}{}", if changes.is_empty() { "" } else { &commands }))?;
+    let systemctl = timer.iter().flat_map(|step| step.commands()).chain(&service::RESTART);
+    let commands: String = udev.chain(systemctl.map(|words| format!("    systemctl {}\n", words.join(" ")))).collect();
+    let is_unchanged = changes.is_empty() && timer.is_none();
+    print(&if is_unchanged { "\nNothing has to be changed.\n".to_owned() } else { format!("\nThen:\n\n{commands}") })?;
     Ok(ExitCode::SUCCESS)
 }
 

@@ -26,7 +26,7 @@ const MOST_ERRORS: usize = 3;
 const RULES: &str = "/usr/share/gjallarhorn-exporter/rules";
 const WITHOUT_PACKAGE: &str = "which `gjallarhorn-exporter rules FOLDER` writes";
 
-fn systemctl(arguments: &[&str]) -> anyhow::Result<()> {
+pub(super) fn systemctl(arguments: &[&str]) -> anyhow::Result<()> {
     let output = Command::new("systemctl").args(arguments).output().context("cannot start systemctl")?;
     let error = String::from_utf8_lossy(&output.stderr);
     ensure!(output.status.success(), "`systemctl {}` failed: {}", arguments.join(" "), error.trim());

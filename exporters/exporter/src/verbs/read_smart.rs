@@ -1,0 +1,55 @@
+//! `read-smart`: one run of the timer of the smart role, or, in a container, one run after another.
+
+use std::path::Path;
+use std::process::ExitCode;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use gjallarhorn_role_zfs::smart::timer;
+use gjallarhorn_service::failure::chain;
+use nix::sys::signal::{SigSet, Signal};
+use nix::unistd::{chdir, chroot, geteuid};
+
+use super::print;
+use crate::assembly;
+use crate::cli::{Options, SmartFlags};
+use crate::paths::Paths;
+use crate::registry::Settings;
+
+/// As in `gjallarhorn-smart.timer`.
+const INTERVAL: Duration = Duration::from_secs(600);
+
+pub(super) fn run(options: &Options, paths: &Paths, flags: SmartFlags) -> anyhow::Result<ExitCode> {
+    let settings = assembly::settings(options)?;
+    if flags.container {
+        return in_container(&settings, &paths.root);
+    }
+    // Without the rights, every disk would be stored as one that cannot be read.
+    ensure!(
+        geteuid().is_root() || paths.root != Path::new("/"),
+        "only root may ask the disks. Run: sudo systemctl start gjallarhorn-smart"
+    );
+    print(&format!("{}\n", timer::run(&settings.smart, &settings.zfs.bays, &paths.root)?))?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// The image has no smartctl, so that of the host is used.
+fn in_container(settings: &Settings, root: &Path) -> anyhow::Result<ExitCode> {
+    chroot(root).and_then(|()| chdir("/")).with_context(|| format!("cannot change into {}", root.display()))?;
+    // The first process of a container ignores the signals that it does not wait for.
+    let ends: SigSet = [Signal::SIGTERM, Signal::SIGINT].into_iter().collect();
+    ends.thread_block()?;
+    let (sender, ended) = mpsc::channel();
+    thread::Builder::new().name("signals".to_owned()).spawn(move || sender.send(ends.wait()))?;
+    loop {
+        match timer::run(&settings.smart, &settings.zfs.bays, Path::new("/")) {
+            Ok(summary) => print(&format!("{summary}\n"))?,
+            Err(failure) => tracing::error!(error = chain(&failure), "cannot read the health of the disks"),
+        }
+        if ended.recv_timeout(INTERVAL) != Err(RecvTimeoutError::Timeout) {
+            return Ok(ExitCode::SUCCESS);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use gjallarhorn_host::root::{Entry, Root};
+use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::health::Health;
+use gjallarhorn_service::results::Results;
+use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
+use gjallarhorn_service::{Failure, FailureKind, Timestamp};
+
+pub use super::config::Config;
+pub use super::families::TABLE;
+use super::observe::{self, Parsed};
+use super::readings::{Disk, FILE, Readings};
+
+/// What the role monitors.
+pub const ABOUT: &str = "Health of disks (SMART and NVMe), from the file of the timer gjallarhorn-smart.";
+
+/// The alert rules for its metrics.
+pub const RULES: &str = include_str!("../../../../rules/essential/smart.yaml");
+
+/// The role is not missed after `setup --undo` has deleted the file. A timer that stops leaves an old file, which is reported.
+pub const IS_CONFIGURED: bool = true;
+
+/// The port when only this role is served.
+pub const PORT: u16 = 19140;
+
+/// The role has no child process.
+pub const CHILD: Option<ChildMain> = None;
+
+/// The role finds everything without a configuration.
+pub const PROPOSE: Propose<Config> = None;
+
+/// The source of the file.
+pub(super) const TIMER: &str = "timer";
+/// The source of the readings in it. A disk is an item, by its serial number, while it cannot be read.
+pub(super) const DISKS: &str = "disks";
+const INTERVAL: Duration = Duration::from_secs(60);
+
+/// The smart role.
+pub(super) struct Smart {
+    root: Root,
+    results: Results,
+}
+
+/// Finds out whether the timer has written its file on the machine below `root`.
+///
+/// # Errors
+/// `absent` if it has not.
+pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
+    match Root::new(root).entry(FILE)? {
+        Entry::Absent => Err(Failure::new(FailureKind::Absent, "find", format!("/{FILE}"))
+            .because("`sudo gjallarhorn-exporter setup --smart` starts the timer that writes it")),
+        _ => Ok("the readings of the timer gjallarhorn-smart".to_owned()),
+    }
+}
+
+/// Creates the role. It keeps no data of its own.
+///
+/// # Errors
+/// None.
+pub fn build(_config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+    Ok(Arc::new(Smart::new(root, health)))
+}
+
+impl Smart {
+    pub(super) fn new(root: &Path, health: &Health) -> Smart {
+        Smart { root: Root::new(root), results: Results::new("smart", health) }
+    }
+
+    fn round(&self, now: Timestamp) -> Result<(), Failure> {
+        let seconds = now.unix.as_secs();
+        let readings = Readings::current(&self.root, seconds).inspect_err(|_| self.results.clear(TIMER, ""))?;
+        self.results.found(true);
+        let disks: Vec<Parsed> = readings.disks.into_iter().map(parsed).collect();
+        self.results.put(TIMER, "", now, observe::samples(&disks, seconds));
+        let failures = || disks.iter().filter_map(|(disk, reading)| Some((&disk.serial, reading.as_ref().err()?)));
+        self.results.withdraw_others(DISKS, &failures().map(|(serial, _)| serial.clone()).collect());
+        failures().for_each(|(serial, failure)| self.results.report(DISKS, serial, now, Some(failure)));
+        self.results.report(DISKS, "", now, failures().next().map(|(_, failure)| failure));
+        Ok(())
+    }
+}
+
+fn parsed(disk: Disk) -> Parsed {
+    let reading = disk.reading();
+    (disk, reading)
+}
+
+impl Role for Smart {
+    fn table(&self) -> &'static [&'static Definition] {
+        TABLE
+    }
+
+    fn results(&self) -> &Results {
+        &self.results
+    }
+
+    fn polls(self: Arc<Self>) -> Vec<Poll> {
+        vec![Poll::every(INTERVAL, TIMER, move |now| self.round(now)).also_reads(DISKS, INTERVAL)]
+    }
+
+    fn explain(&self, now: Timestamp) -> String {
+        let now = now.unix.as_secs();
+        super::explain::text(Readings::current(&self.root, now).as_ref(), now)
+    }
+}

@@ -1,0 +1,186 @@
+//! The file that the timer writes and the exporter reads. It is on the host, so that a new pod knows what the old one knew.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use gjallarhorn_host::root::Root;
+use gjallarhorn_service::text::span;
+use gjallarhorn_service::{Failure, FailureKind};
+use serde::{Deserialize, Serialize};
+
+use super::growth::Growth;
+use super::parse::{self, Errors, Problem, Reading, Unread};
+use crate::disks::Medium;
+
+/// The file, below the root of the host.
+pub const FILE: &str = "var/lib/gjallarhorn-smart/disks.json";
+/// The layout of the file.
+pub(super) const VERSION: u32 = 1;
+/// After so many seconds the timer has missed three runs.
+const MAX_AGE: u64 = 35 * 60;
+/// The largest file.
+const LIMIT: usize = 16 * 1024 * 1024;
+
+gjallarhorn_metrics::label_values! {
+    /// What happened to a disk in the last run.
+    #[derive(Default, Serialize, Deserialize)]
+    #[serde(rename_all = "lowercase")]
+    pub enum State {
+        /// It was read.
+        Read = "read",
+        /// It is in standby.
+        Asleep = "asleep",
+        /// It was not asked, because that could wake it or keep it awake.
+        #[default]
+        Idle = "idle",
+        /// It has no SMART.
+        Unsupported = "unsupported",
+        /// smartctl has failed, or its output is not valid.
+        Failed = "failed",
+    }
+}
+
+/// The last run of the timer. Times are seconds since 1970.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Readings {
+    pub(super) version: u32,
+    pub(super) written: u64,
+    /// The id of the boot in which the disks had these device names.
+    pub(super) boot: Option<String>,
+    /// Why no disk could be read.
+    pub(super) error: Option<String>,
+    /// What the configuration names, and is no disk of this host.
+    pub(super) unused_keys: Vec<String>,
+    pub(super) disks: Vec<Disk>,
+    /// Disks that may come back.
+    pub(super) gone: Vec<Disk>,
+}
+
+/// What is known of a disk.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct Disk {
+    /// What the timer knows it by without asking it.
+    pub(super) key: String,
+    pub(super) serial: String,
+    pub(super) name: String,
+    pub(super) model: String,
+    pub(super) medium: Option<Medium>,
+    pub(super) is_scsi: bool,
+    pub(super) device: String,
+    /// The option `-d` with which smartctl can read it.
+    pub(super) kind: Option<String>,
+    /// The arguments by which smartctl finds it.
+    pub(super) arguments: String,
+    pub(super) state: State,
+    /// Why it was not read.
+    pub(super) why: String,
+    /// Whether that is because of output that is not valid.
+    pub(super) is_malformed: bool,
+    pub(super) first_seen: u64,
+    pub(super) last_seen: u64,
+    /// When smartctl last gave a reading or said that it has no SMART, and the kernel's counts of its reads and writes then.
+    pub(super) answered: Option<(u64, Option<String>)>,
+    /// The time of the last reading.
+    pub(super) read: Option<u64>,
+    /// The JSON of smartctl for that reading.
+    pub(super) output: String,
+    /// From the last reading that had the log of self-tests.
+    pub(super) has_failed_test: bool,
+    pub(super) errors: BTreeMap<String, Growth>,
+}
+
+#[derive(Deserialize)]
+struct Version {
+    version: u32,
+}
+
+impl Readings {
+    /// Parses the file.
+    ///
+    /// # Errors
+    /// `unsupported` if a newer program wrote it, otherwise `malformed`.
+    pub fn parse(bytes: &[u8]) -> Result<Readings, Failure> {
+        let failure = |kind| Failure::new(kind, "read", format!("/{FILE}"));
+        let malformed = |error| failure(FailureKind::Malformed).because(error);
+        match serde_json::from_slice(bytes).map_err(malformed)? {
+            Version { version: VERSION } => serde_json::from_slice(bytes).map_err(malformed),
+            _ => {
+                Err(failure(FailureKind::Unsupported)
+                    .because("a newer version wrote it. Install that again, or delete it"))
+            }
+        }
+    }
+
+    /// Reads the file of the host below `root`, however old it is. Blocks.
+    pub(super) fn load(root: &Root) -> Result<Readings, Failure> {
+        Readings::parse(&root.read(FILE, LIMIT)?)
+    }
+
+    /// The same, if it is from a run that worked and that still says something about the host at `now`.
+    pub(super) fn current(root: &Root, now: u64) -> Result<Readings, Failure> {
+        let readings = Readings::load(root)?;
+        let failure = |kind, why: String| Err(Failure::new(kind, "use", format!("/{FILE}")).because(why));
+        let age = now.abs_diff(readings.written);
+        let advice = "See `systemctl status gjallarhorn-smart.timer gjallarhorn-smart`";
+        if age > MAX_AGE {
+            let age = span(Duration::from_secs(age));
+            return failure(FailureKind::Timeout, format!("the timer has not written it for {age}. {advice}"));
+        }
+        if boot(root).zip(readings.boot.as_ref()).is_some_and(|(now, then)| now != *then) {
+            return failure(FailureKind::Timeout, format!("the timer has not written it since the boot. {advice}"));
+        }
+        match readings.error {
+            Some(error) => failure(FailureKind::Refused, error),
+            None => Ok(readings),
+        }
+    }
+}
+
+/// The id of this boot.
+pub(super) fn boot(root: &Root) -> Option<String> {
+    root.text("proc/sys/kernel/random/boot_id", 64).ok().map(|id| id.trim().to_owned())
+}
+
+impl Disk {
+    /// The last reading; `None` if it has none, and nothing is wrong with that.
+    ///
+    /// # Errors
+    /// The last attempt has failed, or the stored output is not valid.
+    pub(super) fn reading(&self) -> Result<Option<Reading>, Failure> {
+        let failure = |kind| Failure::new(kind, "read the SMART data of", &self.device);
+        match self.state {
+            State::Failed if self.is_malformed => Err(failure(FailureKind::Malformed).because(self.why.clone())),
+            State::Failed => Err(failure(FailureKind::Refused).because(self.why.clone())),
+            State::Unsupported => Ok(None),
+            State::Asleep | State::Idle if self.read.is_none() => Ok(None),
+            State::Read | State::Asleep | State::Idle => {
+                let malformed = |unread: Unread| failure(FailureKind::Malformed).because(unread);
+                let mut reading = parse::answer(&self.output).reading.map_err(malformed)?;
+                reading.problems.extend(self.has_failed_test.then_some(Problem::SelfTest));
+                Ok(Some(reading))
+            }
+        }
+    }
+
+    /// Whether the last reading is so new at `now` that its temperature still holds.
+    pub(super) fn is_fresh(&self, now: u64) -> bool {
+        self.read.is_some_and(|read| now.abs_diff(read) <= MAX_AGE)
+    }
+
+    /// By how much a count has grown lately.
+    pub(super) fn new_errors(&self, kind: Errors) -> Option<u64> {
+        self.errors.get(kind.word()).map(Growth::new_errors)
+    }
+
+    /// Takes a reading, which was parsed from `output`.
+    pub(super) fn take(&mut self, reading: &Reading, output: String, now: u64) {
+        for (kind, count) in &reading.errors {
+            self.errors.entry(kind.word().to_owned()).or_insert_with(|| Growth::new(*count)).update(*count, now);
+        }
+        // A count that is missing in one reading has not gone down.
+        let missing = self.errors.iter_mut().filter(|(kind, _)| reading.errors.keys().all(|read| read.word() != *kind));
+        missing.for_each(|(_, growth)| growth.keep(now));
+        self.has_failed_test = reading.has_failed_test.unwrap_or(self.has_failed_test);
+        (self.state, self.read, self.output) = (State::Read, Some(now), output);
+    }
+}

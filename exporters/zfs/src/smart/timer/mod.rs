@@ -1,0 +1,145 @@
+//! One run of the timer: finds the disks, runs smartctl for those that are awake, and writes the file. Needs the rights of root.
+
+mod ask;
+mod devices;
+mod merge;
+mod smartctl;
+
+use std::fs::{self, File, Permissions};
+use std::io::{self, Write as _};
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
+use std::thread;
+
+use gjallarhorn_host::root::Root;
+use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::{Failure, FailureKind, Timestamp};
+
+use super::config::Config;
+use super::parse::{self, Scan};
+use super::readings::{self, Disk, FILE, Readings, State, VERSION};
+use crate::disks::Bays;
+use ask::{Outcome, Run, is_named};
+use devices::Device;
+pub(super) use smartctl::Tools;
+
+/// So many disks are asked at the same time, so that some that hang do not use up the time of the run.
+const AT_ONCE: usize = 16;
+/// The most disks.
+const DISKS_LIMIT: usize = 128;
+/// A disk that is gone is remembered for so many seconds, unless so many others went after it.
+const MEMORY: u64 = 90 * 86_400;
+const GONE_LIMIT: usize = 32;
+
+/// Whether the host below `root` has a disk that smartctl could read. Blocks.
+#[must_use]
+pub fn has_disks(root: &Path) -> bool {
+    let root = Root::new(root);
+    let blocks = root.list("sys/class/block").unwrap_or_default();
+    blocks.iter().any(|name| name.starts_with("sd") || name.starts_with("nvme"))
+}
+
+/// Reads the disks of the host below `root` and writes the file. Returns a line about it. Blocks.
+///
+/// # Errors
+/// The file cannot be read or written, or smartctl cannot be run, which the file then says too. A disk that cannot be read is no
+/// error here.
+pub fn run(config: &Config, bays: &Bays, root: &Path) -> Result<String, Failure> {
+    run_with(config, bays, root, &smartctl::Installed, Timestamp::now().unix.as_secs())
+}
+
+pub(super) fn run_with(
+    config: &Config,
+    bays: &Bays,
+    root: &Path,
+    tools: &dyn Tools,
+    now: u64,
+) -> Result<String, Failure> {
+    let (path, root) = (root.join(FILE), Root::new(root));
+    let mut earlier = earlier(&root, &path)?;
+    let mut readings = Readings { version: VERSION, written: now, boot: readings::boot(&root), ..Readings::default() };
+    let read = scan(tools)
+        .and_then(|scan| read_all(&Run { config, root: &root, tools, scan, now }, bays, &earlier, &mut readings));
+    readings.error = read.err();
+    earlier.retain(|disk| {
+        now.abs_diff(disk.last_seen) < MEMORY && readings.disks.iter().all(|new| new.serial != disk.serial)
+    });
+    earlier.truncate(if readings.error.is_some() { DISKS_LIMIT } else { GONE_LIMIT });
+    readings.gone = earlier;
+    store(&path, &readings).map_err(|error| Failure::io("write", &path, error))?;
+    match readings.error {
+        Some(error) => Err(Failure::new(FailureKind::Refused, "read", "the disks").because(error)),
+        None => Ok(summary(&readings.disks)),
+    }
+}
+
+/// The disks of the earlier runs, the newest first. A file that is not valid is kept under another name.
+fn earlier(root: &Root, path: &Path) -> Result<Vec<Disk>, Failure> {
+    match Readings::load(root) {
+        Ok(readings) => Ok([readings.disks, readings.gone].concat()),
+        Err(failure) if failure.kind == FailureKind::Absent => Ok(Vec::new()),
+        Err(failure) if [FailureKind::Malformed, FailureKind::Oversized].contains(&failure.kind) => {
+            tracing::error!(error = chain(&failure), "starting without the earlier readings");
+            let renamed = fs::rename(path, path.with_extension("json.unreadable"));
+            renamed.map(|()| Vec::new()).map_err(|error| Failure::io("set aside", path, error))
+        }
+        Err(failure) => Err(failure),
+    }
+}
+
+fn scan(tools: &dyn Tools) -> Result<Scan, String> {
+    let output = tools.smartctl(&["--json=c", "--scan"])?;
+    parse::scan(&output)
+        .map_err(|unread| format!("`smartctl --scan --json` needs smartmontools 7.0 or newer: {unread}"))
+}
+
+fn read_all(run: &Run<'_>, bays: &Bays, earlier: &[Disk], readings: &mut Readings) -> Result<(), String> {
+    let devices = devices::all(run.root, &run.scan, readings.boot.as_deref().unwrap_or_default());
+    let known = |device: &Device| earlier.iter().find(|disk| disk.key == device.key);
+    let is_ignored = |device: &Device, disk| run.config.ignore.iter().any(|key| is_named(key, device, disk));
+    let watched: Vec<&Device> = devices.iter().filter(|device| !is_ignored(device, known(device))).collect();
+    if watched.len() > DISKS_LIMIT {
+        return Err(format!(
+            "there are {} disks, and the limit is {DISKS_LIMIT}; list some under `ignore`",
+            watched.len()
+        ));
+    }
+    let mut disks = Vec::new();
+    for some in watched.chunks(AT_ONCE) {
+        let outcomes: Vec<Outcome> = thread::scope(|scope| {
+            let threads: Vec<_> = some.iter().map(|device| scope.spawn(|| run.ask(device, known(device)))).collect();
+            let lost = |_| Outcome::Left(State::Failed, "its thread has ended".to_owned());
+            threads.into_iter().map(|thread| thread.join().unwrap_or_else(lost)).collect()
+        });
+        disks.extend(
+            some.iter().zip(outcomes).map(|(device, outcome)| (*device, merge::disk(run, device, outcome, earlier))),
+        );
+    }
+    let is_used = |key: &&_| {
+        devices.iter().any(|device| is_named(key, device, known(device)))
+            || disks.iter().any(|(device, disk)| is_named(key, device, Some(disk)))
+    };
+    readings.unused_keys = run.config.keys().filter(|key| !is_used(key)).map(|key| key.0.clone()).collect();
+    readings.disks = merge::named(disks, &devices, bays);
+    Ok(())
+}
+
+/// Replaces the file in one step. Everybody may read it, as they may read the serial numbers in sysfs.
+fn store(path: &Path, readings: &Readings) -> io::Result<()> {
+    fs::create_dir_all(path.parent().unwrap_or(path))?;
+    let new = path.with_extension("json.new");
+    let mut file = File::create(&new)?;
+    file.set_permissions(Permissions::from_mode(0o644))?;
+    file.write_all(&serde_json::to_vec(readings)?)?;
+    file.sync_all()?;
+    fs::rename(new, path)
+}
+
+/// Such as `Disks: 3 read, 1 asleep`.
+fn summary(disks: &[Disk]) -> String {
+    let counts =
+        State::ALL.iter().map(|state| (disks.iter().filter(|disk| disk.state == *state).count(), state.word()));
+    let counts: Vec<String> =
+        counts.filter(|(count, _)| *count > 0).map(|(count, word)| format!("{count} {word}")).collect();
+    format!("Disks: {}", gjallarhorn_service::text::listed(counts.iter().map(String::as_str)))
+}

@@ -1,0 +1,234 @@
+# What disks say about their own health (SMART and NVMe), from the timer gjallarhorn-smart. Without it, none of these can fire.
+#
+# One failing disk is one message. An alert that begins while another one tells of the same disk has the label `told_by`, and keeps it.
+# By this label, inhibitions.yaml lets the earlier alert list the later one, whichever that is.
+groups:
+  - name: gjallarhorn-smart
+    terms:
+      # The place of a disk in a pool. ZFS may know a USB disk only by the serial number of its enclosure.
+      places: |-
+        topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
+          zfs_disk_info{serial!=""}
+          or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
+          * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
+        ))
+      # Adds the labels `name`, and `pool` and `vdev` if the disk is in a pool.
+      with_place: |-
+        * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
+        * on (instance, serial) group_left (pool, vdev) (
+          ${places}
+          or on (instance, serial) group by (instance, serial) (smart_disk_info)
+        )
+      told_by_zfs: |-
+        label_replace(
+          ${places}
+          and on (instance, pool, vdev) zfs_vdev_damaged == 1,
+          "told_by", "zfs_state", "", ""
+        )
+        or on (instance, serial) label_replace(
+          ${places}
+          and on (instance, pool, vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},
+          "told_by", "zfs_errors", "", ""
+        )
+      told_by_nobody: or on (instance, serial) group by (instance, serial) (smart_disk_info)
+      # A disk that ZFS has just lost waits for the alert about its pool.
+      after_the_pool: unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
+      # The timer works, and has not found the disk.
+      disk_gone: |-
+        on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
+        unless on (job, instance, serial) smart_disk_info
+      disk: >-
+        {{ stripPort $labels.instance }}: disk ({{ $labels.name }}){{ with $labels.pool }} in pool {{ . }}{{ end }}
+      smartctl: >-
+        {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}
+      replace: >-
+        {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+        connect a new disk and run `{{ (first .).Labels.replace }}`. Leave the old one in until the resilver has finished
+        {{- else }}copy what is on it to a new disk{{ end }}
+      about: >-
+        {{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}
+        {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }}
+        ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }}
+      named: and on (job, instance, serial) smart_disk_info
+      media_errors: max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"})
+      cable_errors: max by (job, instance, serial) (smart_disk_errors_new{kind="cable"})
+      age: (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))
+      hard_disk: and on (job, instance, serial) smart_disk_info{medium="hdd"}
+      warns_of_heat: and on (job, instance, serial) smart_disk_problem{problem="temperature"}
+    rules:
+      - alert: SmartDiskFailing
+        expr: |-
+          (smart_disk_failing == 1)
+          ${with_place}
+          * on (instance, serial) group_left (told_by) (
+            ${told_by_zfs}
+            or on (instance, serial) label_replace(
+              group by (instance, serial) (smart_disk_info and on (serial) ALERTS{alertname="DiskFailing",alertstate="firing"}),
+              "told_by", "smartctl_exporter", "", ""
+            )
+            ${told_by_nobody}
+          )
+          ${after_the_pool}
+        while: smart_disk_failing == 1
+        identity: [job, instance, serial]
+        healthy: smart_disk_failing == 0 ${named}
+        removed: ${disk_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            ${disk}
+            {{ $problem := "" }}
+            {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial) }}
+            {{- $problem = (. | sortByLabel "problem" | first).Labels.problem }}{{ end }}
+            {{- if eq $problem "read_only" }}has become read-only
+            {{- else if eq $problem "self_test" }}failed its self-test
+            {{- else if eq $problem "spare" }}has few spare blocks left
+            {{- else }}reports that it is failing{{ end }}. Replace it
+          over: ${disk}, failing disk alert cleared
+          action: Check that there is a good backup. Then ${replace}.
+          description: >-
+            Disks that report this often stop within days or weeks.${about} Its full report: `sudo smartctl -a ${smartctl}`.
+          runbook_url: /runbooks/SmartDiskFailing
+
+      - alert: SmartErrorsGrowing
+        # A few old bad sectors that do not get more are no reason to replace a disk.
+        expr: |-
+          (${media_errors} > 0)
+          ${with_place}
+          * on (instance, serial) group_left (told_by) (
+            ${told_by_zfs}
+            or on (instance, serial) label_replace(
+              group by (instance, serial) (smart_disk_info and on (serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"}),
+              "told_by", "smartctl_exporter", "", ""
+            )
+            ${told_by_nobody}
+          )
+          ${after_the_pool}
+        while: ${media_errors} > 0
+        identity: [job, instance, serial]
+        healthy: ${media_errors} ${named}
+        removed: ${disk_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            ${disk} has {{ printf "%.0f" $value }} new
+            {{ if query (printf `max(smart_disk_errors_new{instance=%q,serial=%q,kind=~"reallocated|pending|uncorrectable"}) == max(smart_disk_errors_new{instance=%q,serial=%q,kind!="cable"})` $labels.instance $labels.serial $labels.instance $labels.serial) }}bad sector{{ else }}media error{{ end }}
+            {{- if ne $value 1.0 }}s{{ end }}. Plan a new disk
+          over: ${disk}, new errors alert cleared
+          action: >-
+            Check the backup, then test the disk overnight: `sudo smartctl -t long ${smartctl}`. If the count grows again, ${replace}.
+          description: >-
+            The disk has counted more errors of its own within three days
+            {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}
+            {{- if $place }},{{ else }}. In all:{{ end }} {{ printf "%.0f" $count.Value }} {{ $count.Labels.kind }}{{ end }}.${about}
+          runbook_url: /runbooks/SmartErrorsGrowing
+
+      - alert: SmartCableErrors
+        # One such error can come from pulling a disk or from a power cut.
+        numbers: {errors: 2}
+        expr: |-
+          (${cable_errors} >= ${errors})
+          ${with_place}
+          * on (instance, serial) group_left (told_by) (
+            ${told_by_zfs}
+            ${told_by_nobody}
+          )
+          ${after_the_pool}
+        while: ${cable_errors} > 0
+        identity: [job, instance, serial]
+        healthy: ${cable_errors} ${named}
+        removed: ${disk_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            ${disk} has {{ printf "%.0f" $value }} new CRC {{ if eq $value 1.0 }}error{{ else }}errors{{ end }}. Check its cable
+          over: ${disk}, cable alert cleared
+          action: >-
+            Switch the host off, then reseat or replace the data cable of this disk, or move the disk to another bay.
+          description: >-
+            Data was damaged between the disk and its controller. A new disk would not help.${about}
+          runbook_url: /runbooks/SmartCableErrors
+
+      - alert: SmartDiskWorn
+        numbers: {percent: 90}
+        expr: |-
+          (round(100 * smart_disk_wear_ratio) >= ${percent})
+          ${with_place}
+        identity: [job, instance, serial]
+        healthy: smart_disk_wear_ratio ${named}
+        removed: ${disk_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: ${disk} is {{ $value }} % worn. Plan a new disk
+          over: ${disk}, wear alert cleared
+          action: Within the next weeks, ${replace}.
+          description: >-
+            This SSD has used {{ $value }} % of the writes that it is made for. It may work for longer, or become read-only.${about}
+          runbook_url: /runbooks/SmartDiskWorn
+
+      - alert: SmartDiskHot
+        # Most hard disks are made for up to 60 °C and most SSDs for 70 °C. An NVMe disk warns at its own limit. The `for` takes three
+        # readings.
+        numbers: {hard_disk_celsius: 55, celsius: 70, clears_below_by: 3}
+        for: 25m
+        expr: |-
+          (
+            smart_disk_temperature_celsius > ${celsius}
+            or smart_disk_temperature_celsius > ${hard_disk_celsius} ${hard_disk}
+            or smart_disk_temperature_celsius ${warns_of_heat}
+          )
+          ${with_place}
+        while: |-
+          smart_disk_temperature_celsius > ${celsius} - ${clears_below_by}
+          or smart_disk_temperature_celsius > ${hard_disk_celsius} - ${clears_below_by} ${hard_disk}
+        identity: [job, instance, serial]
+        healthy: smart_disk_temperature_celsius ${named}
+        removed: ${disk_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: ${disk} is at {{ $value }} °C. Check fans and dust
+          over: ${disk}, heat alert cleared
+          action: >-
+            Check that the fans turn and that air reaches the disk. An NVMe disk may need a heat sink.
+          description: >-
+            For ${for} the disk has been near or outside the limit of its temperature. That shortens its life.${about}
+          runbook_url: /runbooks/SmartDiskHot
+
+      - alert: SmartReadingOld
+        # A monthly scrub wakes a disk after at most 35 days, and a weekly backup uses one that cannot tell whether it is asleep. If the
+        # timer itself stops, SourceStale fires.
+        numbers: {asleep_days: 36, idle_days: 8}
+        for: 1h
+        expr: |-
+          (
+            ${age} and on (job, instance, serial) smart_disk_state{state="failed"}
+            or ${age} > ${idle_days} * 86400 and on (job, instance, serial) smart_disk_state{state="idle"}
+            or ${age} > ${asleep_days} * 86400 and on (job, instance, serial) smart_disk_state{state="asleep"}
+          )
+          ${with_place}
+          * on (instance, serial) group_left (told_by) (
+            ${told_by_zfs}
+            ${told_by_nobody}
+          )
+        identity: [job, instance, serial]
+        healthy: |-
+          time() - smart_disk_read_timestamp_seconds < 86400
+          and on (job, instance, serial) smart_disk_state{state!="failed"} ${named}
+        removed: ${disk_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: no SMART data of disk ({{ $labels.name }}) for
+            {{ reReplaceAll " .*" "" (humanizeDuration $value) }}. Run gjallarhorn-exporter explain smart
+          over: ${disk}, old SMART data alert cleared
+          action: >-
+            See the reason: `gjallarhorn-exporter explain smart`. If the disk only sleeps, list it under `smart: wake:` in the configuration.
+          description: >-
+            The health of this disk is unknown, and its other SMART alerts cannot fire.${about}
+          runbook_url: /runbooks/SmartReadingOld
