@@ -61,12 +61,13 @@ rows:
               sum(max by (instance) (
                 label_replace(sum by (instance) (zfs_pool_damaged_leaves), "from", "zfs", "", "")
                 or label_replace(sum by (instance) (smartctl_device_smart_status == bool 0), "from", "smart", "", "")
+                or label_replace(sum by (instance) (smart_disk_failing), "from", "timer", "", "")
                 or sum by (instance) (
                   time() - house_filesystem_last_error_timestamp_seconds < bool 86400 or 0 * house_filesystem_errors
                 )
               ))
             legend: Disks failing
-            gaps: "@pool_gaps(@host; zfs_pool_damaged_leaves) or @gaps(house; ext4) or @silent(smartctl_device_smart_status)"
+            gaps: "@pool_gaps(@host; zfs_pool_damaged_leaves) or @gaps(house; ext4) or @gaps(smart) or @silent(smartctl_device_smart_status)"
           - expr: count(@overdue(@host)) or 0 * count(backup_deadline_timestamp_seconds)
             legend: Backups overdue
             gaps: "@backup_gaps(@host)"

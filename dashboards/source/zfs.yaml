@@ -75,7 +75,7 @@ rows:
         title: Every disk
         about: >-
           Also spares and caches. The read, write and checksum errors are those of the last 24 hours, the latency is the mean of the last
-          10 minutes. SLOW is three times slower than its neighbours for 10 minutes.
+          10 minutes. SLOW is three times slower than its neighbours for 10 minutes. FAILING and the temperature need the timer for SMART.
         size: [24, 10]
         by: [instance, pool, vdev]
         ask:
@@ -85,6 +85,7 @@ rows:
                 or group without () (min_over_time(zfs_vdev_slowdown_ratio{@}[10m]) >= 3 and zfs_vdev_slowdown_ratio offset 10m >= 3)
                 or 2 * (zfs_vdev_state{@,state="degraded"} == 1)
                 or 3 * (zfs_vdev_state{@,state="offline"} == 1)
+                or 4 * @disks * on (instance, serial) group_left () max by (instance, serial) (smart_disk_failing == 1)
                 or 5 * (zfs_vdev_state{@,state!~"online|degraded|offline"} == 1)
               )
               * on (instance, pool, vdev) group_left (bay, serial) @disks
@@ -98,13 +99,20 @@ rows:
                 / clamp_min(@disk_rate(zfs_vdev_io_duration_seconds_count{@}; instance, pool, vdev), 0.000001)
               )
               and on (instance, pool, vdev) @disks
+          - expr: >-
+              max by (instance, pool, vdev) (
+                @disks * on (instance, serial) group_left () max by (instance, serial) (smart_disk_temperature_celsius)
+              )
         columns:
-          - {of: A, as: State, words: {0: ONLINE green, 1: SLOW orange, 2: DEGRADED orange, 3: OFFLINE orange, 5: FAILED red}}
+          - of: A
+            as: State
+            words: {0: ONLINE green, 1: SLOW orange, 2: DEGRADED orange, 3: OFFLINE orange, 4: FAILING red, 5: FAILED red}
           - {of: bay, as: Bay}
           - {of: serial, as: Serial, fits: 21}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
           - {of: B, as: Errors, steps: [green, orange 1]}
+          - {of: D, as: Temperature, unit: celsius}
           - {of: C, as: Latency, unit: s, words: {0: idle text}}
           - {of: vdev, as: Vdev, fits: 48}
       - kind: table

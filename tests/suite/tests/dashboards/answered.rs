@@ -49,6 +49,7 @@ const EXCUSED: &[(&str, &str, &str)] = &[
     ("gjallarhorn-zfs", "sort_desc((topk(10", "these recordings have no datasets; `shown` has some"),
     ("gjallarhorn-zfs", "zfs_dataset_used_by_snapshots_bytes", "the same"),
     ("gjallarhorn-zfs", "zfs_dataset_quota_used_ratio", "the same"),
+    ("gjallarhorn-zfs", "smart_disk_temperature_celsius", "no recording has SMART; in `shown` a disk has"),
     ("gjallarhorn-zfs", "offset 4d", "the forecast needs four days of data"),
 ];
 
