@@ -233,7 +233,7 @@ rows:
         columns:
           - {of: A, as: Used, unit: percentunit, steps: [green, orange 0.9]}
           - {of: instance, as: Host}
-          - {of: dataset, as: Dataset, fits: 18}
+          - {of: dataset, as: Dataset, fits: 15}
       - kind: lines
         title: Used
         about: The part that can no longer be written. Above 90 % ZFS gets slow, at 100 % writes fail.
