@@ -95,7 +95,7 @@ fn explain_prints_no_log_lines() {
 fn safe_to_stop_without_microk8s_says_where_to_run_it() {
     let folder = tempfile::tempdir().expect("a folder");
     let ran = run_in(folder.path(), &["safe-to-stop", "pi-2", "--root", ".", "--state-dir", "state"]);
-    let expected = "Cannot tell: this machine has no MicroK8s, run this on a node of the cluster.\n";
+    let expected = "Cannot tell: this machine has no MicroK8s and no etcd that this user may read, run this on a node of the cluster.\n";
     assert_eq!((ran.code, ran.out.as_str(), ran.err.as_str()), (3, expected, ""));
 }
 

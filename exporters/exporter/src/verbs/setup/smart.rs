@@ -95,9 +95,9 @@ mod tests {
         let add = |path: &str| fs::create_dir_all(root.join(path)).unwrap();
         let yes = SetupFlags { yes: true, dry_run: false, undo: false, smart: false };
         let (smart, undo) = (SetupFlags { smart: true, ..yes }, SetupFlags { undo: true, ..yes });
-        ["sys/class/block/sda", "usr/lib/systemd/system/gjallarhorn-smart.timer"].map(add);
+        ["sys/class/block/sda", "usr/lib/systemd/system/gjallarhorn-smart.timer"].into_iter().for_each(add);
         assert!(step(root, &smart).unwrap_err().to_string().ends_with("smartmontools"));
-        ["usr/sbin/smartctl", "etc/systemd/system/timers.target.wants"].map(add);
+        ["usr/sbin/smartctl", "etc/systemd/system/timers.target.wants"].into_iter().for_each(add);
         let steps = || [yes, smart, undo].map(|flags| step(root, &flags).unwrap());
         assert_eq!(steps(), [None, Some(Step::Start), None]);
         std::os::unix::fs::symlink("/usr/lib/systemd/system/gjallarhorn-smart.timer", root.join(ENABLED)).unwrap();
