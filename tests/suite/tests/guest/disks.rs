@@ -1,5 +1,7 @@
 //! Which disk the alerts name, with real disks that have serial numbers: after a reboot, with every kind of path, and in random failures.
 
+#![expect(clippy::print_stdout, reason = "a person reads the messages")]
+
 mod random;
 
 use std::time::{SystemTime, UNIX_EPOCH};

@@ -1,7 +1,5 @@
 //! libzetta makes datasets and snapshots and compares its view with ours. Also what COMPARE.md says about its own limits.
 
-#![expect(clippy::print_stdout, reason = "a person reads how much was compared")]
-
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::process::Program;
 

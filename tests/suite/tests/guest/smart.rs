@@ -1,7 +1,5 @@
 //! A real smartctl, started by the shipped units, reads an NVMe disk of QEMU that is failing. The phone says so, once.
 
-#![expect(clippy::print_stdout, reason = "the messages are the result")]
-
 use gjallarhorn_rig::peer::Package;
 use gjallarhorn_rig::place::checkout;
 

@@ -1,5 +1,7 @@
 //! Real etcd with the files of each distribution, and exporters without a configuration.
 
+#![expect(clippy::print_stdout, reason = "a person reads the text of `explain`")]
+
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::etcd::{Cluster, Distribution, Host};
 use gjallarhorn_rig::http;

@@ -1,5 +1,7 @@
 //! Random faults: a node that is called safe to stop is stopped, and the cluster must still commit.
 
+#![expect(clippy::print_stdout, reason = "the steps explain a failure")]
+
 use std::thread;
 
 use anyhow::{Context, Result, anyhow, ensure};

@@ -163,7 +163,7 @@ async fn a_new_certificate_is_used_and_an_invalid_one_ignored() {
     tokio::time::sleep(Duration::from_secs(30)).await;
     assert!(Arc::ptr_eq(&first, &protection.certificates()));
     folder.certificate("server");
-    // The paused clock does not wait for the thread that reads the files, so the deadline is in real time.
+    #[expect(clippy::disallowed_methods, reason = "the paused clock does not wait for the thread that reads the files")]
     let began = std::time::Instant::now();
     while Arc::ptr_eq(&first, &protection.certificates()) {
         assert!(began.elapsed() < TIMEOUT, "the new certificate must be read");
