@@ -118,6 +118,11 @@ impl Client {
         self.nodes = (1..=size).map(address_and_port).collect();
     }
 
+    /// The same client for a node that has not joined. It must run on that node's host.
+    pub(super) fn alone(self) -> Self {
+        Self { nodes: vec![format!("127.0.0.1:{PORT}")], ..self }
+    }
+
     /// The command that [`Client::answers`] runs.
     pub(super) fn status_command(&self) -> Vec<String> {
         let program = [&self.program, &self.certificates].map(|path| path.display().to_string());

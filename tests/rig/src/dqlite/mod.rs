@@ -92,11 +92,15 @@ impl Cluster {
     /// Those of [`Cluster::start`].
     pub fn add_alone(&mut self) -> Result<&mut Node> {
         let number = u8::try_from(self.nodes.len() + 1)?;
-        let mut node = Node::create(number, &client::program()?, self._folder.path(), &KeyPair::new()?)?;
+        let (program, key_pair) = (client::program()?, KeyPair::new()?);
+        let mut node = Node::create(number, &program, self._folder.path(), &key_pair)?;
         layout::prepare_alone(&node.data_folder())?;
         self.network.add_host(number, node.namespaces())?;
         node.start()?;
         node.ready()?;
+        // Its own Kubernetes would write at once. Before the first write, dqlite has no open segment.
+        let client = Client::new(&program, &key_pair, node.root())?.alone();
+        anyhow::ensure!(client.commits(node.namespaces(), ELECTION)?, "{} commits nothing", node.name());
         self.nodes.push(node);
         self.node(number)
     }
