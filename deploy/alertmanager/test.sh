@@ -38,7 +38,7 @@ words() { case $1 in *,*) tr ',' ' ' <<<"${1#*,}" ;; esac; }
 
 explained() { # what the running Alertmanager holds back, one alert a line
   amtool --alertmanager.url="$url" alert query --inhibited -o extended | grep alertname= | while read -r line; do
-    grep -oE '[a-z]+="[^"]*"' <<<"$line" | tr -d '"' | one_line
+    grep -oE '[a-z_]+="[^"]*"' <<<"$line" | tr -d '"' | one_line
   done | sort
 }
 
@@ -48,7 +48,11 @@ expected() {
   local host hidden alert
   cases | while IFS='|' read -r host _ hidden; do
     for alert in $hidden; do
-      { echo "alertname=${alert%%,*}"; echo "instance=${host// /}"; words "$alert" | tr ' ' '\n'; } | grep . | one_line
+      {
+        echo "alertname=${alert%%,*}"
+        [[ $alert == *,instance=* ]] || echo "instance=${host// /}"
+        words "$alert" | tr ' ' '\n'
+      } | grep . | one_line
     done
   done | sort
 }
