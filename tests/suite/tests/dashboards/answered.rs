@@ -45,6 +45,7 @@ const EXCUSED: &[(&str, &str, &str)] = &[
     ),
     ("gjallarhorn-quorum", "quorum_store_db_bytes", "it is read from that snapshot"),
     ("gjallarhorn-quorum", "quorum_ha_reason", "the cluster is healthy; `shown` has one that is not"),
+    ("gjallarhorn-quorum", "quorum_kubernetes_info", "this cluster has no API server; `shown` has one that is down"),
     ("gjallarhorn-watching", "min_over_time(gjallarhorn_source_up", "no source fails; `shown` has some that do"),
     ("gjallarhorn-zfs", "sort_desc((topk(10", "these recordings have no datasets; `shown` has some"),
     ("gjallarhorn-zfs", "zfs_dataset_used_by_snapshots_bytes", "the same"),
@@ -221,8 +222,9 @@ fn every_query_has_a_result() -> Result<()> {
     let faults = unanswered.iter().filter(|question| !excused(question));
     let faults: Vec<String> = faults.map(|one| format!("{}: {}: {}", one.uid, one.place, one.expr)).collect();
     assert_eq!(faults, [""; 0]);
-    let asked = questions.iter().filter(|question| excused(question)).count();
-    assert_eq!(asked, EXCUSED.len(), "an exception has no query");
+    for (uid, part, _) in EXCUSED {
+        assert!(questions.iter().any(|one| one.uid == *uid && one.expr.contains(part)), "no query has {part}");
+    }
     assert_eq!(
         scraped.world.prometheus.value("zfs_pool_state{state=\"onlin\"}")?,
         None,
@@ -237,7 +239,7 @@ fn every_query_has_a_result() -> Result<()> {
         "{} of {} questions answered, {} excused",
         questions.len() - unanswered.len(),
         questions.len(),
-        EXCUSED.len()
+        questions.iter().filter(|question| excused(question)).count()
     );
     Ok(())
 }
