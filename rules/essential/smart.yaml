@@ -69,7 +69,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="SmartDiskFailing",severity="warning"}
         and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-        unless on (job, instance, serial) smart_disk_info,
+        unless on (job, instance, serial) smart_disk_info
+        unless on (job, instance, serial) smart_disk_state,
         "alert_state", "removed", "", ""
       )
     labels:
@@ -133,7 +134,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="SmartErrorsGrowing",severity="warning"}
         and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-        unless on (job, instance, serial) smart_disk_info,
+        unless on (job, instance, serial) smart_disk_info
+        unless on (job, instance, serial) smart_disk_state,
         "alert_state", "removed", "", ""
       )
     labels:
@@ -193,7 +195,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="SmartCableErrors",severity="warning"}
         and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-        unless on (job, instance, serial) smart_disk_info,
+        unless on (job, instance, serial) smart_disk_info
+        unless on (job, instance, serial) smart_disk_state,
         "alert_state", "removed", "", ""
       )
     labels:
@@ -226,7 +229,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="SmartDiskWorn",severity="warning"}
         and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-        unless on (job, instance, serial) smart_disk_info,
+        unless on (job, instance, serial) smart_disk_info
+        unless on (job, instance, serial) smart_disk_state,
         "alert_state", "removed", "", ""
       )
     labels:
@@ -272,7 +276,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="SmartDiskHot",severity="warning"}
         and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-        unless on (job, instance, serial) smart_disk_info,
+        unless on (job, instance, serial) smart_disk_info
+        unless on (job, instance, serial) smart_disk_state,
         "alert_state", "removed", "", ""
       )
     labels:
@@ -331,7 +336,8 @@ groups:
       or on (alert_id) label_replace(
         gjallarhorn:alert:open{alertname="SmartReadingOld",severity="warning"}
         and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-        unless on (job, instance, serial) smart_disk_info,
+        unless on (job, instance, serial) smart_disk_info
+        unless on (job, instance, serial) smart_disk_state,
         "alert_state", "removed", "", ""
       )
     labels:

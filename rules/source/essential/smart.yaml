@@ -33,10 +33,11 @@ groups:
       told_by_nobody: or on (instance, serial) group by (instance, serial) (smart_disk_info)
       # A disk that ZFS has just lost waits for the alert about its pool.
       after_the_pool: unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      # The timer works, and has not found the disk.
+      # The timer works, and has not found the disk. One missing metric does not show that.
       disk_gone: |-
         on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
         unless on (job, instance, serial) smart_disk_info
+        unless on (job, instance, serial) smart_disk_state
       disk: >-
         {{ stripPort $labels.instance }}: disk ({{ $labels.name }}){{ with $labels.pool }} in pool {{ . }}{{ end }}
       smartctl: >-

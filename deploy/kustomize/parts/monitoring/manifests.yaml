@@ -5054,7 +5054,8 @@ spec:
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="SmartDiskFailing",severity="warning"}
             and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-            unless on (job, instance, serial) smart_disk_info,
+            unless on (job, instance, serial) smart_disk_info
+            unless on (job, instance, serial) smart_disk_state,
             "alert_state", "removed", "", ""
           )
         labels:
@@ -5118,7 +5119,8 @@ spec:
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="SmartErrorsGrowing",severity="warning"}
             and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-            unless on (job, instance, serial) smart_disk_info,
+            unless on (job, instance, serial) smart_disk_info
+            unless on (job, instance, serial) smart_disk_state,
             "alert_state", "removed", "", ""
           )
         labels:
@@ -5178,7 +5180,8 @@ spec:
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="SmartCableErrors",severity="warning"}
             and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-            unless on (job, instance, serial) smart_disk_info,
+            unless on (job, instance, serial) smart_disk_info
+            unless on (job, instance, serial) smart_disk_state,
             "alert_state", "removed", "", ""
           )
         labels:
@@ -5211,7 +5214,8 @@ spec:
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="SmartDiskWorn",severity="warning"}
             and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-            unless on (job, instance, serial) smart_disk_info,
+            unless on (job, instance, serial) smart_disk_info
+            unless on (job, instance, serial) smart_disk_state,
             "alert_state", "removed", "", ""
           )
         labels:
@@ -5257,7 +5261,8 @@ spec:
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="SmartDiskHot",severity="warning"}
             and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-            unless on (job, instance, serial) smart_disk_info,
+            unless on (job, instance, serial) smart_disk_info
+            unless on (job, instance, serial) smart_disk_state,
             "alert_state", "removed", "", ""
           )
         labels:
@@ -5316,7 +5321,8 @@ spec:
           or on (alert_id) label_replace(
             gjallarhorn:alert:open{alertname="SmartReadingOld",severity="warning"}
             and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-            unless on (job, instance, serial) smart_disk_info,
+            unless on (job, instance, serial) smart_disk_info
+            unless on (job, instance, serial) smart_disk_state,
             "alert_state", "removed", "", ""
           )
         labels:
