@@ -36,6 +36,11 @@ impl Stage {
         let stage = Self { peer, router };
         assert_eq!(stage.router.post(&alert("before"))?.status, 200);
         stage.told("before")?;
+        // The commit of a later webhook also stores the delivery. Without that, a kill rightly causes a repeat.
+        let delivered =
+            || stage.router.page().ok()?.value("gjallarhorn_router_deliveries_total", &["outcome=\"delivered\""]);
+        until("the end of the delivery", DEFAULT_TIMEOUT, || delivered().filter(|count| *count > 0.0))?;
+        assert_eq!(stage.router.post(&alert("before"))?.status, 200);
         Ok(stage)
     }
 
