@@ -241,11 +241,14 @@ fn ends_as_removed(case: &Case, rules: &Rules, intervals: Intervals) -> Result<(
     check_rings(&messages)
 }
 
+fn takes_hours(case: &Case) -> bool {
+    case.after + case.within < 86_400
+}
+
 /// `GJALLARHORN_ALERTS` selects the alerts whose name contains it. A recovery may take `limit` seconds of simulated time.
-fn run(intervals: Intervals, limit: u64) -> Result<()> {
+fn run(intervals: Intervals, limit: u64, is_included: fn(&Case) -> bool) -> Result<()> {
     let only = std::env::var_os("GJALLARHORN_ALERTS").unwrap_or_default().to_string_lossy().into_owned();
-    let is_wanted =
-        |case: &Case| case.alert.contains(&only) && (intervals.are_long() || case.after + case.within < 86_400);
+    let is_wanted = |case: &Case| case.alert.contains(&only) && is_included(case);
     let (groups, mut wrong, mut slowest, mut count) = (shipped_groups()?, Vec::new(), 0, 0);
     for case in cases()?.into_iter().filter(is_wanted) {
         let rules = Rules::of(&case, &groups)?;
@@ -280,17 +283,23 @@ fn every_rule_has_a_case() -> Result<()> {
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_at_two_minutes() -> Result<()> {
-    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE)
+    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, takes_hours)
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn alerts_that_take_days_outlast_missing_data() -> Result<()> {
+    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, |case| !takes_hours(case))
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_at_15_seconds() -> Result<()> {
-    run(Intervals { scrape: 15, evaluation: 15 }, 2 * MINUTE)
+    run(Intervals { scrape: 15, evaluation: 15 }, 2 * MINUTE, takes_hours)
 }
 
 #[test]
 #[ignore = "needs promtool"]
 fn every_alert_outlasts_missing_data_if_scrapes_are_rarer_than_evaluations() -> Result<()> {
-    run(Intervals { scrape: 120, evaluation: 30 }, 6 * MINUTE)
+    run(Intervals { scrape: 120, evaluation: 30 }, 6 * MINUTE, takes_hours)
 }
