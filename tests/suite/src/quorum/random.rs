@@ -24,9 +24,6 @@ pub use etcd::Etcd;
 
 /// Kubernetes clients wait this long. The longest election that was observed took 10.3 s.
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
-/// An election has no upper limit, and on a busy machine the test's client runs into its own timeouts. So the cluster is left
-/// alone for this much longer: without a quorum it still does not commit.
-const LATE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How often the question is repeated after "cannot tell": once a second.
 const MAX_TRIES: u32 = 45;
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
@@ -41,18 +38,8 @@ pub struct Tally {
     pub steps: u32,
     /// "Yes" answers. The node was then stopped, unless it was down already.
     pub yes: u32,
-    /// Those after which the cluster committed without a repair, but not within 15 s.
-    pub late: u32,
-    /// Each "yes" after which the cluster did not commit, with the steps before.
+    /// Each "yes" after which the cluster did not commit within 15 s, with the steps before.
     pub wrong: Vec<String>,
-}
-
-/// When the cluster committed after a stop.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Commit {
-    InTime,
-    Late,
-    Never,
 }
 
 /// A cluster with exporters, and its present faults.
@@ -80,10 +67,9 @@ pub fn play<D: Datastore>(start: impl Fn() -> Result<D>, seed: u64, steps: u32, 
         let mut run = Run::new(start()?, seed, round, print)?;
         while tally.steps < steps && run.disturbances < MAX_DISTURBANCES {
             tally.steps += 1;
-            let Some(commit) = run.step().with_context(|| run.report())? else { continue };
+            let Some(commits) = run.step().with_context(|| run.report())? else { continue };
             tally.yes += 1;
-            tally.late += u32::from(commit == Commit::Late);
-            if commit == Commit::Never {
+            if !commits {
                 tally.wrong.push(run.report());
                 break;
             }
@@ -103,7 +89,7 @@ impl<'a, D: Datastore> Run<'a, D> {
 
     /// Causes or repairs a fault, waits some seconds, and asks about a node. After a "yes" the node is stopped, and the
     /// result is whether the cluster commits without it.
-    fn step(&mut self) -> Result<Option<Commit>> {
+    fn step(&mut self) -> Result<Option<bool>> {
         self.change()?;
         self.pause(8)?;
         let node = self.any_node();
@@ -112,20 +98,12 @@ impl<'a, D: Datastore> Run<'a, D> {
         }
         self.pause(3)?;
         self.stop(node)?;
-        let commit = self.commit()?;
-        self.note(format!("the cluster commits without pi-{node}: {commit:?}"));
-        if commit != Commit::Never {
+        let commits = self.cluster.commits(COMMIT_TIMEOUT)?;
+        self.note(format!("the cluster commits without pi-{node}: {commits}"));
+        if commits {
             self.repair(node)?;
         }
-        Ok(Some(commit))
-    }
-
-    fn commit(&self) -> Result<Commit> {
-        if self.cluster.commits(COMMIT_TIMEOUT)? {
-            return Ok(Commit::InTime);
-        }
-        (self.print)(&format!("no commit within {COMMIT_TIMEOUT:?}: {}", self.report()));
-        Ok(if self.cluster.commits(LATE_TIMEOUT)? { Commit::Late } else { Commit::Never })
+        Ok(Some(commits))
     }
 
     /// Causes a fault, repairs one, disturbs the cluster, restarts an exporter, or does nothing. A majority of the nodes stays

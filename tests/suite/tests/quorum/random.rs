@@ -41,11 +41,9 @@ fn play_all<K: Copy + Send + 'static, D: Datastore + 'static>(kinds: [K; 4], sta
         let tally = run.join().map_err(|_| anyhow!("a run panicked"))??;
         all.steps += tally.steps;
         all.yes += tally.yes;
-        all.late += tally.late;
         all.wrong.extend(tally.wrong);
     }
-    let (wrong, late) = (all.wrong.len(), all.late);
-    println!("{} steps, {} answers were yes, {wrong} of them wrong; {late} commits took over 15 s", all.steps, all.yes);
+    println!("{} steps, {} answers were yes, {} of them wrong", all.steps, all.yes, all.wrong.len());
     ensure!(all.wrong.is_empty(), "the cluster did not commit after a yes:\n{}", all.wrong.join("\n\n"));
     ensure!(
         all.yes * 10 >= all.steps,
