@@ -12,7 +12,6 @@ use gjallarhorn_service::text::{ago, bytes, listed, span};
 use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
 use gjallarhorn_zfs::parse::model::{Condition, Copying, Pool, ScanResult, Vdev};
 use gjallarhorn_zfs::parse::redundancy;
-use gjallarhorn_zfs::parse::repair::Step;
 
 pub(crate) use forecast::Forecast;
 
@@ -177,9 +176,6 @@ fn reported(report: &Report, now: Timestamp, out: &mut String) {
     for vdev in redundancy::damaged(pool) {
         let state = vdev.state().map_or("unknown", |state| state.word());
         let _ = writeln!(out, "  damaged     {} ({state})", vdev.name);
-    }
-    if let Some(disk) = report.disks.iter().find(|disk| disk.repair == Some((1, Step::Replace))) {
-        let _ = writeln!(out, "  replace     {}: {}", disk.name, disk.replace);
     }
     for vdev in pool.vdevs().filter(|vdev| vdev.incomplete && vdev.serves() == Some(true)) {
         let _ = writeln!(out, "  incomplete  {} (protects nothing until it is resilvered)", vdev.name);

@@ -87,6 +87,18 @@ fn explain_has_a_row_for_each_disk() {
 }
 
 #[test]
+fn explain_has_the_command_for_a_lost_disk_once() {
+    let stage = Stage::recorded("2.3.9/exhausted");
+    stage.round(at(0)).unwrap();
+    let text = stage.role.explain(at(5));
+    let mut commands: Vec<_> = text.lines().filter_map(|line| Some(line.split_once("zpool replace")?.1)).collect();
+    let count = commands.len();
+    commands.sort_unstable();
+    commands.dedup();
+    assert!(count > 0 && commands.len() == count, "{text}");
+}
+
+#[test]
 fn explain_names_a_dead_spare_and_a_dead_cache_but_no_spare_in_use() {
     let stage = Stage::recorded("2.3.9/spare-resilvered");
     stage.round(at(0)).unwrap();
