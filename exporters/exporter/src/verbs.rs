@@ -18,7 +18,7 @@ mod setup;
 use std::io::{self, Write as _};
 use std::process::ExitCode;
 
-use gjallarhorn_service::{log, state};
+use gjallarhorn_service::{child, log, state};
 
 use crate::cli::{Cli, Verb};
 use crate::paths::Paths;
@@ -38,6 +38,9 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
     // The state folder belongs to the service: a role that `explain` has seen must not be expected from then on.
     if matches!(verb, Verb::Check | Verb::Discover { .. } | Verb::Explain { .. } | Verb::Setup(_)) {
         state::set_read_only();
+    }
+    if !matches!(verb, Verb::Serve) {
+        child::set_beside_service();
     }
     let outcome = match verb {
         Verb::Serve => serve::run(&options, paths),

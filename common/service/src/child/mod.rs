@@ -13,4 +13,4 @@ mod parent;
 mod serve;
 
 pub use parent::{Bounds, Child, ChildState};
-pub use serve::{arguments, arguments_of, parse_arguments, serve};
+pub use serve::{arguments, arguments_of, parse_arguments, serve, set_beside_service};

@@ -6,6 +6,7 @@ use std::io::{self, IoSlice, Read, Write};
 use std::os::fd::AsFd as _;
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::frame::{self, Kind, QUESTION_HEAD, QUESTION_LIMIT};
 use crate::bounded;
@@ -14,6 +15,14 @@ use crate::state::is_read_only;
 
 /// More file descriptors than any of our programs opens.
 const DESCRIPTORS: usize = 4096;
+
+/// See [`set_beside_service`].
+static BESIDE_SERVICE: AtomicBool = AtomicBool::new(false);
+
+/// Gives the children of this process other lock files than those of the service, whose children hold theirs as long as they run.
+pub fn set_beside_service() {
+    BESIDE_SERVICE.store(true, Ordering::Relaxed);
+}
 
 /// The main loop of a child process: reads questions from standard input and writes answers to standard output, until the
 /// parent has ended. `answer` receives the question and the previous answer, whose memory it may reuse.
@@ -119,7 +128,8 @@ pub fn arguments_of(name: &str, verb: &str, folder: &Path, state: &Path) -> Resu
         path.to_str().map(str::to_owned).ok_or_else(malformed)
     };
     let mut arguments = vec![verb.to_owned(), text(folder)?];
-    let lock = state.join(format!("{name}.lock"));
+    let ending = if BESIDE_SERVICE.load(Ordering::Relaxed) { "once.lock" } else { "lock" };
+    let lock = state.join(format!("{name}.{ending}"));
     if is_read_only() && !lock.exists() {
         return Ok(arguments);
     }

@@ -28,6 +28,19 @@ fn sigterm_ends_it_and_frees_the_port() {
 }
 
 #[test]
+fn commands_read_the_pools_beside_a_service_with_the_same_state_folder() {
+    let state = state();
+    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../../common/zfs/fixtures/2.3.9/healthy");
+    let arguments = ["--role", "zfs", "--root", root, "--state-dir", state.path().to_str().unwrap()];
+    let service = Service::start(&arguments);
+    service.ready();
+    for (command, expected) in [("explain", "can lose 2"), ("once", "zfs_pool_size_bytes{"), ("explain", "can lose 2")] {
+        let ran = run(&[&[command][..], &arguments].concat());
+        assert!(ran.out.contains(expected) && !ran.out.contains("is still stuck"), "{command}: {}", ran.out);
+    }
+}
+
+#[test]
 fn an_invalid_file_at_reload_changes_nothing_and_is_logged() {
     let state = state();
     let file = state.path().join("config.yaml");
