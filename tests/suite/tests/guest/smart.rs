@@ -70,7 +70,7 @@ fn a_failing_nvme_disk_is_one_message_with_what_smart_and_zfs_say() -> Result<()
     assert!(message.rang() && message.everything().contains("zpool replace fast "), "{}", message.everything());
 
     guest.shell(&format!(
-        "zpool sync fast && zinject -d {FAILING} -e corrupt -T read fast && zpool scrub -w fast && zinject -c all"
+        "zpool sync fast && zinject -d {FAILING} -e corrupt -T read -f 100 fast && zpool scrub -w fast && zinject -c all"
     ))?;
     let has_both = |now: &Message| now.id == message.id && now.everything().contains("Also: ");
     let both = world.discord.wait_for_message("the errors of ZFS in the same message", ERRORS_TIMEOUT, has_both)?;
