@@ -3,10 +3,10 @@
 //! The library judges (texts and tables in, findings out), so that each check can be shown a planted mistake; the one
 //! test binary, `tests/main.rs`, lets it judge this checkout and drives the real programs.
 //!
-//! - [`house`]: arrows between crates, versions, and what no source file may hold.
+//! - [`house`]: the dependencies between crates, and the commands and paths in documents.
 //! - [`contract`]: rules against the family tables, alerts against the line on a locked phone.
 //! - [`healthy_cluster`]: two weeks of a healthy cluster, in which no alert may fire.
-//! - [`dashboards`]: from their source to Grafana's JSON, and the same contract for them.
+//! - [`dashboards`]: the same contract for Grafana's JSON.
 //! - [`quorum`]: the states of a real cluster, and what a stop of each node comes to.
 //! - [`promtool`] and [`phone`]: the rules, Alertmanager and the router in simulated time.
 //! - [`runbook`]: the commands a person is told to run.
@@ -21,6 +21,6 @@ pub mod promtool;
 pub mod quorum;
 pub mod runbook;
 pub mod trace;
-pub mod tree;
 pub mod troubles;
-pub mod webhook;
+
+pub use gjallarhorn_xtask::{tree, webhook};

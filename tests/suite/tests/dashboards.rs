@@ -8,13 +8,10 @@ mod wall;
 
 use std::path::PathBuf;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_suite::contract::known_metrics::KnownMetrics;
-use gjallarhorn_suite::contract::{golden, phone};
-use gjallarhorn_suite::dashboards::source::Dashboard;
-use gjallarhorn_suite::dashboards::terms::Common;
-use gjallarhorn_suite::dashboards::{checks, file, grafana, layout};
+use gjallarhorn_suite::dashboards::{checks, file, layout};
 use gjallarhorn_suite::tree;
 use serde_json::Value;
 
@@ -34,17 +31,6 @@ fn folder() -> PathBuf {
     checkout().join("dashboards")
 }
 
-fn sources() -> Result<Vec<Dashboard>> {
-    let folder = folder().join("source");
-    let files = tree::files(&folder, ".yaml")?;
-    let problems = phone::problems(&checkout().join("rules"))?;
-    let read = |file: &PathBuf| {
-        let dashboard = Dashboard::parse(&tree::read(&folder.join(file))?).with_context(|| file.display().to_string());
-        Ok(dashboard?.with_problems(&problems))
-    };
-    files.iter().map(read).collect()
-}
-
 /// The JSON of all dashboards.
 fn generated() -> Result<Vec<Value>> {
     let files = tree::files(&folder(), ".json")?;
@@ -53,17 +39,7 @@ fn generated() -> Result<Vec<Value>> {
 
 #[test]
 fn every_file_is_generated_from_its_source() -> Result<()> {
-    let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
-    let sources = sources()?;
-    let common = Common::parse(&tree::read(&folder().join("source/common.yml"))?)?;
-    let mut findings = Vec::new();
-    for dashboard in &sources {
-        let json = grafana::render(dashboard, &common).with_context(|| dashboard.uid.clone())?;
-        let fresh = file::text(&json);
-        findings.extend(golden::compare(&folder(), &format!("{}.json", dashboard.uid), &fresh, write)?);
-    }
-    assert_eq!(findings, [""; 0]);
-    assert_eq!(generated()?.len(), sources.len(), "a JSON file has no source");
+    assert_eq!(gjallarhorn_xtask::dashboards::generate(&checkout())?.findings()?, [""; 0]);
     Ok(())
 }
 

@@ -10,7 +10,6 @@ fn the_metrics_page_is_up_to_date() {
     let written = std::fs::read_to_string(page).unwrap_or_default();
     assert!(
         written == run(&["families", "--format", "markdown"]).out,
-        "docs/metrics.md is out of date; update it with\n    \
-         cargo run -p gjallarhorn-exporter -- families --format markdown > docs/metrics.md"
+        "docs/metrics.md is out of date: run `cargo xtask generate`"
     );
 }

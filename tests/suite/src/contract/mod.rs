@@ -5,14 +5,13 @@
 //! - [`query`]: parses PromQL. [`known_metrics`]: the metrics and labels that a query may use.
 //! - [`line`]: the first line of a notification, as a locked phone shows it.
 //! - [`inhibitions`]: which alerts explain which others, in the engine of the router.
-//! - [`golden`]: the notification of each alert, compared with a file. [`phone`]: a page with the first lines of all of them.
+//! - [`golden`]: compares what real programs did with a recording.
 
 pub mod alerts;
 pub mod golden;
 pub mod inhibitions;
 pub mod known_metrics;
 pub mod line;
-pub mod phone;
 pub mod query;
-pub mod rule_tests;
-pub mod rules;
+
+pub use gjallarhorn_xtask::alerts::{page as phone, rule_tests, rules};

@@ -56,6 +56,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "gjallarhorn-client",
         ],
     ),
+    ("gjallarhorn-xtask", &["gjallarhorn-engine", "gjallarhorn-rules"]),
     ("gjallarhorn-rig", &[]),
     ("gjallarhorn-rig-firmware", &[]),
 ];
