@@ -1,7 +1,8 @@
 //! What every program needs: HTTP, polls, bounded readers, child processes, self-health, configuration, logs, signals.
 //!
-//! This crate contains no code for pools, sensors or alerts. Start reading at [`program`] (a whole service), then [`role`]
-//! (what a role declares), [`results`] (the samples that it has read), [`roles`] (the threads that run it) and [`http`] (what
+//! This crate contains no code for pools, sensors or alerts. Start reading at [`program`] (a whole service), then [`exporter`]
+//! (how a role is found, created and set up), [`role`] (what it declares),
+//! [`results`] (the samples that it has read), [`roles`] (the threads that run it) and [`http`] (what
 //! is served). [`testing`] runs a role in a test.
 //!
 //! Two rules hold everywhere. Every wait has a deadline and every read has a byte limit. The event loop is one thread that
@@ -10,10 +11,11 @@
 //! # A role
 //!
 //! ```no_run
+//! use std::path::Path;
 //! use std::sync::Arc;
 //! use std::time::Duration;
 //! use gjallarhorn_metrics::{Definition, Snapshot};
-//! use gjallarhorn_service::{bounded, clock::Timestamp, results::Results, role::{Poll, Role}};
+//! use gjallarhorn_service::{Failure, Timestamp, bounded, exporter::Exporter, health::Health, results::Results, role::{Poll, Role}};
 //!
 //! gjallarhorn_metrics::families! {
 //!     /// Load of the machine over one minute.
@@ -21,6 +23,22 @@
 //! }
 //!
 //! struct Example { results: Results }
+//!
+//! #[derive(Clone, Debug, Default, PartialEq, serde::Deserialize)]
+//! #[serde(deny_unknown_fields)]
+//! struct Config {}
+//!
+//! impl Exporter for Example {
+//!     type Config = Config;
+//!     const ABOUT: &str = "The load of the machine.";
+//!     const PORT: u16 = 19150;
+//!     const TABLE: &[&Definition] = TABLE;
+//!     const RULES: &str = "groups: []";
+//!     fn look(_config: &Config, _root: &Path) -> Result<String, Failure> { Ok("a load".into()) }
+//!     fn build(_config: &Config, _root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+//!         Ok(Arc::new(Example { results: Results::new("example", health) }))
+//!     }
+//! }
 //!
 //! impl Role for Example {
 //!     fn table(&self) -> &'static [&'static Definition] { TABLE }
@@ -65,6 +83,7 @@ pub mod bounded;
 pub mod child;
 pub mod clock;
 pub mod config;
+pub mod exporter;
 pub mod failure;
 pub mod families;
 pub mod health;
@@ -77,6 +96,7 @@ pub mod role;
 pub mod roles;
 pub mod runtime;
 pub mod secret;
+pub mod setup;
 pub mod signal;
 pub mod state;
 pub mod systemd;

@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use crate::clock::Timestamp;
 use crate::failure::{Failure, FailureKind};
 use crate::role::{Poll, Role};
 use crate::roles::write;
+use crate::setup::Setup;
 
 /// A role whose polls run when the test calls them.
 pub struct Stage<R> {
@@ -91,4 +93,12 @@ impl<R: Role> Stage<R> {
         let polls = self.polls.borrow();
         polls.iter().filter(|poll| poll.interval().is_none() == on_scrape).map(|poll| poll.source).collect()
     }
+}
+
+/// Runs a role's part of `setup` on the host below `root`, with `answers` as what the user types. Also returns what was printed.
+pub fn with_setup<T>(root: &Path, answers: &str, part: impl FnOnce(&mut Setup<'_>) -> T) -> (T, String) {
+    let (input, mut printed) = (&mut answers.as_bytes(), Vec::new());
+    let output = &mut printed;
+    let outcome = part(&mut Setup { root, state: root, may_ask: true, is_undo: false, requested: &[], input, output });
+    (outcome, String::from_utf8_lossy(&printed).into_owned())
 }

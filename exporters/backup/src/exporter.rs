@@ -1,14 +1,16 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`BackupExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::http::{Head, Reply};
 use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{ChildMain, Pace, Poll, Propose, Role};
+use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::source::kernel;
 
@@ -20,47 +22,68 @@ use crate::pings::Pings;
 use crate::role::{Backup, MOST_TARGETS, TARGETS};
 pub use crate::source::zfs::check::missing_originals;
 
-/// What the role monitors.
-pub const ABOUT: &str = "Whether every backup was made when it was due, and holds what it usually does.";
-
-/// The alert rules for its metrics.
-pub const RULES: &str = include_str!("../../../rules/essential/backup.yaml");
-
-/// Whether the role runs only because of its section in the configuration. If not, a role that was found once is expected from then
-/// on.
-pub const IS_CONFIGURED: bool = true;
-
-/// The port when only this role is served.
-pub const PORT: u16 = 19138;
-
 /// The deadline for a large repository on a slow line, or a folder with many files.
 const DEADLINE: Duration = Duration::from_secs(300);
 
-/// The targets of the configuration, in words.
-///
-/// # Errors
-/// `absent` if there are none: nobody can guess which backups a house relies on. `oversized` if there are too many.
-pub fn look(config: &Config, _root: &Path) -> Result<String, Failure> {
-    let names: Vec<&str> = config.targets.keys().map(String::as_str).collect();
-    match names.len() {
-        0 if config.coverage.is_some() => Ok("no target, and the key `coverage`".to_owned()),
-        0 => Err(Failure::new(FailureKind::Absent, "find", "a target in the section `backup:` of the configuration")),
-        1 => Ok(format!("1 target: {}", names.concat())),
-        count @ ..=MOST_TARGETS => Ok(format!("{count} targets: {}", names.join(", "))),
-        count => Err(Failure::new(FailureKind::Oversized, "watch", format!("{count} targets")).because(format!(
-            "one exporter watches at most {MOST_TARGETS}. Give these to a second one: {}",
-            names[MOST_TARGETS..].join(", ")
-        ))),
+/// The role `backup`, for the list of roles.
+#[derive(Clone, Copy, Debug)]
+pub struct BackupExporter;
+
+impl Exporter for BackupExporter {
+    type Config = Config;
+
+    const ABOUT: &str = "Whether every backup was made when it was due, and holds what it usually does.";
+    const PORT: u16 = 19138;
+    const TABLE: &[&Definition] = TABLE;
+    const RULES: &str = include_str!("../../../rules/essential/backup.yaml");
+    const IS_CONFIGURED: bool = true;
+    /// The main function of the role's child process, which asks the kernel about ZFS.
+    const CHILD: Option<ChildMain> = Some(kernel::run_child);
+    /// What `discover backup` prints: a section of the configuration for the backups that it finds.
+    const PROPOSE: Propose<Config> = Some(crate::discover::text);
+
+    /// The targets of the configuration, in words.
+    ///
+    /// # Errors
+    /// `absent` if there are none: nobody can guess which backups a house relies on. `oversized` if there are too many.
+    fn look(config: &Config, _root: &Path) -> Result<String, Failure> {
+        let names: Vec<&str> = config.targets.keys().map(String::as_str).collect();
+        match names.len() {
+            0 if config.coverage.is_some() => Ok("no target, and the key `coverage`".to_owned()),
+            0 => {
+                Err(Failure::new(FailureKind::Absent, "find", "a target in the section `backup:` of the configuration"))
+            }
+            1 => Ok(format!("1 target: {}", names.concat())),
+            count @ ..=MOST_TARGETS => Ok(format!("{count} targets: {}", names.join(", "))),
+            count => Err(Failure::new(FailureKind::Oversized, "watch", format!("{count} targets")).because(format!(
+                "one exporter watches at most {MOST_TARGETS}. Give these to a second one: {}",
+                names[MOST_TARGETS..].join(", ")
+            ))),
+        }
+    }
+
+    /// The role, ready to run. It remembers in the folder `state` when backups were made.
+    ///
+    /// # Errors
+    /// `malformed`: a schedule or a time zone of the configuration is wrong.
+    fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Backup::new(config, root, state, health)?))
+    }
+
+    fn configure(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Result<Option<Edit>, SetupError> {
+        crate::setup::targets::add(file, setup)
+    }
+
+    fn rights(config: &Config, root: &Path) -> Vec<Right> {
+        crate::setup::rights::needed(config, root)
+    }
+
+    fn advice(denied: &str) -> Option<String> {
+        crate::setup::rights::hand_over(denied)
     }
 }
 
-/// The role, ready to run. It remembers in the folder `state` when backups were made.
-///
-/// # Errors
-/// `malformed`: a schedule or a time zone of the configuration is wrong.
-pub fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-    Ok(Arc::new(Backup::new(config, root, state, health)?))
-}
+gjallarhorn_service::deprecated_role_names!(BackupExporter);
 
 impl Role for Backup {
     fn table(&self) -> &'static [&'static Definition] {
@@ -105,9 +128,3 @@ impl Role for Backup {
         self.pings.as_ref()?.answer(request, now)
     }
 }
-
-/// The main function of the role's child process, which asks the kernel about ZFS.
-pub const CHILD: Option<ChildMain> = Some(kernel::run_child);
-
-/// What `discover backup` prints: a section of the configuration for the backups that it finds.
-pub const PROPOSE: Propose<Config> = Some(crate::discover::text);

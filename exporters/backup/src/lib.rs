@@ -27,5 +27,6 @@ pub mod parse;
 pub mod pings;
 mod place;
 pub mod role;
+mod setup;
 pub mod source;
 mod state;

@@ -1,59 +1,72 @@
 //! The list of roles. To add a role, add its crate to the dependencies and one line to `roles!` below.
 //!
-//! The crate of a role has a module `exporter` with `ABOUT`, `IS_CONFIGURED`, `PORT`, `TABLE`, `RULES`, `Config`, `look`, `build`,
-//! `CHILD` and `PROPOSE`. The key is the name of the role on the command line, in the configuration file and in the label `role`.
+//! A role is a type that implements [`Exporter`]. The key is its name on the command line, in the configuration file and in the label
+//! `role`.
 
 use std::path::Path;
 use std::sync::Arc;
 
 use clap::builder::PossibleValuesParser;
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::config;
+use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::role::{ChildMain, Role};
+use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, families};
 use serde::Deserialize;
 
 use crate::catalog::Chapter;
 use crate::paths::Paths;
 
-/// Makes the section of the configuration file and the row in [`ROLES`] for each role.
+/// Makes the section of the configuration file and the row in [`ROLES`] for each role. It is a macro because the sections have
+/// different types, and serde names the line of a mistake only in the fields of a struct.
 macro_rules! roles {
-    ($($name:ident = $($part:ident)::+;)+) => {
+    ($($name:ident: $role:ty,)+) => {
         /// The configuration file: one section for each role.
         #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct Settings {
-            $(pub(crate) $name: $($part)::+::Config,)+
+            $(pub(crate) $name: <$role as Exporter>::Config,)+
             /// Whether metrics whose labels have changed are served with those of the first release instead.
             #[serde(rename = "old-metric-labels")]
             pub(crate) old_metric_labels: bool,
         }
 
+        $(impl Registered for $role {
+            const NAME: &str = stringify!($name);
+
+            fn section(settings: &Settings) -> &Self::Config {
+                &settings.$name
+            }
+
+            fn section_mut(settings: &mut Settings) -> &mut Self::Config {
+                &mut settings.$name
+            }
+        })+
+
         /// Every role, in the order of the page.
-        pub const ROLES: &[Kind] = &[$(Kind {
-            name: stringify!($name),
-            about: $($part)::+::ABOUT,
-            is_configured: $($part)::+::IS_CONFIGURED,
-            port: $($part)::+::PORT,
-            table: $($part)::+::TABLE,
-            rules: $($part)::+::RULES,
-            look: |settings, root| $($part)::+::look(&settings.$name, root),
-            build: |settings, paths, health| $($part)::+::build(&settings.$name, &paths.root, &paths.state, health),
-            same: |one, other| one.$name == other.$name,
-            child: $($part)::+::CHILD,
-            propose: |settings, paths| $($part)::+::PROPOSE.map(|text| text(&settings.$name, &paths.root, &paths.state)),
-        }),+];
+        pub const ROLES: &[Kind] = &[$(Kind::of::<$role>()),+];
     };
 }
 
 roles! {
-    zfs = gjallarhorn_role_zfs::exporter;
-    node = gjallarhorn_role_node::exporter;
-    pi = gjallarhorn_role_pi::exporter;
-    quorum = gjallarhorn_role_quorum::exporter;
-    backup = gjallarhorn_role_backup::exporter;
-    house = gjallarhorn_role_house::exporter;
-    smart = gjallarhorn_role_zfs::smart::exporter;
+    zfs: gjallarhorn_role_zfs::exporter::ZfsExporter,
+    node: gjallarhorn_role_node::exporter::NodeExporter,
+    pi: gjallarhorn_role_pi::exporter::PiExporter,
+    quorum: gjallarhorn_role_quorum::exporter::QuorumExporter,
+    backup: gjallarhorn_role_backup::exporter::BackupExporter,
+    house: gjallarhorn_role_house::exporter::HouseExporter,
+    smart: gjallarhorn_role_zfs::smart::exporter::SmartExporter,
+}
+
+/// A role with its place in the configuration file.
+trait Registered: Exporter {
+    const NAME: &str;
+
+    fn section(settings: &Settings) -> &Self::Config;
+
+    fn section_mut(settings: &mut Settings) -> &mut Self::Config;
 }
 
 /// The port when several roles are served.
@@ -62,7 +75,10 @@ pub(crate) const COMBINED_PORT: u16 = 19134;
 /// Creates a role from its section of the configuration file.
 type Build = fn(&Settings, &Paths, &Health) -> Result<Arc<dyn Role>, Failure>;
 
-/// The interface of a role for this program.
+/// Lets a role add to the configuration file, of which it gets the meaning, the path and the text.
+type Configure = fn(&Settings, &Path, &str, &mut Setup<'_>) -> Result<Option<Edit>, SetupError>;
+
+/// An [`Exporter`] without its type, for the list. Its functions take the whole configuration instead of one section.
 pub struct Kind {
     /// The role's name.
     pub name: &'static str,
@@ -86,6 +102,42 @@ pub struct Kind {
     pub(crate) child: Option<ChildMain>,
     /// The section of the configuration file that suits this machine; `None` if the role needs no configuration. Blocks.
     pub(crate) propose: fn(&Settings, &Paths) -> Option<String>,
+    pub(crate) configure: Configure,
+    pub(crate) rights: fn(&Settings, &Path) -> Vec<Right>,
+    pub(crate) steps: fn(&mut Setup<'_>) -> Result<Vec<Step>, SetupError>,
+    pub(crate) advice: fn(&str) -> Option<String>,
+}
+
+impl Kind {
+    const fn of<R: Registered>() -> Kind {
+        Kind {
+            name: R::NAME,
+            about: R::ABOUT,
+            is_configured: R::IS_CONFIGURED,
+            port: R::PORT,
+            table: R::TABLE,
+            rules: R::RULES,
+            look: |settings, root| R::look(R::section(settings), root),
+            build: |settings, paths, health| R::build(R::section(settings), &paths.root, &paths.state, health),
+            same: |one, other| R::section(one) == R::section(other),
+            child: R::CHILD,
+            propose: |settings, paths| R::PROPOSE.map(|text| text(R::section(settings), &paths.root, &paths.state)),
+            configure: |settings, path, text, setup| {
+                let section_in = &|edited: &str| only_change::<R>(settings, edited);
+                R::configure(&ConfigFile { path, text, section: R::section(settings), section_in }, setup)
+            },
+            rights: |settings, root| R::rights(R::section(settings), root),
+            steps: R::steps,
+            advice: R::advice,
+        }
+    }
+}
+
+/// The section of a role in the text `edited`, if that is valid and differs from `settings` nowhere else.
+fn only_change<R: Registered>(settings: &Settings, edited: &str) -> Option<R::Config> {
+    let mut edited: Settings = config::parse("", edited).ok()?;
+    let section = std::mem::replace(R::section_mut(&mut edited), R::section(settings).clone());
+    (edited == *settings).then_some(section)
 }
 
 /// The names, for the command line.
@@ -130,6 +182,15 @@ mod tests {
         ] {
             assert_eq!(by_program(program).map(|kind| kind.name), role, "{program}");
         }
+    }
+
+    #[test]
+    fn a_role_may_change_only_its_own_section() {
+        let settings: Settings = config::parse("", "zfs: {interval: 1m}").unwrap();
+        let section = |text| only_change::<gjallarhorn_role_house::exporter::HouseExporter>(&settings, text);
+        assert!(section("{zfs: {interval: 1m}, house: {network: {}}}").unwrap().network.is_some());
+        assert_eq!(section("{zfs: {interval: 2m}, house: {network: {}}}"), None);
+        assert_eq!(section("{zfs: {interval: 1m}, house: {zzz: 1}}"), None);
     }
 
     /// All tables are checked together, so that two roles cannot have a metric of the same name.

@@ -1,4 +1,4 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`HouseExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -6,9 +6,11 @@ use std::time::Duration;
 
 use gjallarhorn_host::root::Root;
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
+use gjallarhorn_service::role::{Poll, Propose, Role};
+use gjallarhorn_service::setup::{ConfigFile, Edit, Setup, SetupError};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 pub use crate::config::Config;
@@ -17,59 +19,67 @@ pub use crate::families::TABLE;
 use crate::role::{ECC, EXT4, House, NETWORK, UPS, WEBSITES};
 use crate::source::{filesystems, memory, network};
 
-/// What the role monitors.
-pub const ABOUT: &str = "Disks with errors, ECC memory, power cuts, the internet connection and websites.";
-
-/// The alert rules for its metrics.
-pub const RULES: &str = include_str!("../../../rules/essential/house.yaml");
-
-/// The role is never missed: a disk that is unplugged or a section that is deleted is no failure.
-pub const IS_CONFIGURED: bool = true;
-
-/// The port when only this role is served.
-pub const PORT: u16 = 19139;
-
 /// How often files of the kernel are read. None of them can block.
 const KERNEL_INTERVAL: Duration = Duration::from_secs(60);
 /// The deadline for servers. Names are resolved by the system, which may take longer than the question itself.
 const DEADLINE: Duration = Duration::from_secs(30);
 
-/// What there is to monitor on the machine below `root`, in words.
-///
-/// # Errors
-/// `absent` if there is nothing.
-pub fn look(config: &Config, root: &Path) -> Result<String, Failure> {
-    let root = Root::new(root);
-    let counted = |count: usize, one: &str, many: &str| match count {
-        0 => None,
-        1 => Some(format!("1 {one}")),
-        count => Some(format!("{count} {many}")),
-    };
-    let found = [
-        counted(filesystems::devices(&root)?.len(), "ext4 file system", "ext4 file systems"),
-        memory::is_ecc_reported(&root)?.map(|_| "ECC memory".to_owned()),
-        counted(config.ups.len(), "UPS", "UPSes"),
-        config.network.as_ref().map(|_| "the internet connection".to_owned()),
-        counted(config.websites.len(), "website", "websites"),
-    ];
-    let found: Vec<String> = found.into_iter().flatten().collect();
-    if found.is_empty() {
-        return Err(Failure::new(
-            FailureKind::Absent,
-            "find",
-            "an ext4 file system, ECC memory, or a section `house:`",
-        ));
+/// The role `house`, for the list of roles.
+#[derive(Clone, Copy, Debug)]
+pub struct HouseExporter;
+
+impl Exporter for HouseExporter {
+    type Config = Config;
+
+    const ABOUT: &str = "Disks with errors, ECC memory, power cuts, the internet connection and websites.";
+    const PORT: u16 = 19139;
+    const TABLE: &[&Definition] = TABLE;
+    const RULES: &str = include_str!("../../../rules/essential/house.yaml");
+    /// The role is never missed: a disk that is unplugged or a section that is deleted is no failure.
+    const IS_CONFIGURED: bool = true;
+    /// What `discover house` prints: a section of the configuration for the UPS and the network of this host.
+    const PROPOSE: Propose<Config> = Some(|config, root, _state| crate::discover::text(config, root));
+
+    /// What there is to monitor on the machine below `root`, in words.
+    ///
+    /// # Errors
+    /// `absent` if there is nothing.
+    fn look(config: &Config, root: &Path) -> Result<String, Failure> {
+        let root = Root::new(root);
+        let counted = |count: usize, one: &str, many: &str| match count {
+            0 => None,
+            1 => Some(format!("1 {one}")),
+            count => Some(format!("{count} {many}")),
+        };
+        let found = [
+            counted(filesystems::devices(&root)?.len(), "ext4 file system", "ext4 file systems"),
+            memory::is_ecc_reported(&root)?.map(|_| "ECC memory".to_owned()),
+            counted(config.ups.len(), "UPS", "UPSes"),
+            config.network.as_ref().map(|_| "the internet connection".to_owned()),
+            counted(config.websites.len(), "website", "websites"),
+        ];
+        let found: Vec<String> = found.into_iter().flatten().collect();
+        if found.is_empty() {
+            return Err(Failure::new(
+                FailureKind::Absent,
+                "find",
+                "an ext4 file system, ECC memory, or a section `house:`",
+            ));
+        }
+        Ok(found.join(", "))
     }
-    Ok(found.join(", "))
+
+    /// Creates the role. It keeps no data over a restart.
+    fn build(config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(House::new(config, root, health)))
+    }
+
+    fn configure(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Result<Option<Edit>, SetupError> {
+        crate::setup::configure(file, setup)
+    }
 }
 
-/// Creates the role. It keeps no data over a restart.
-///
-/// # Errors
-/// None.
-pub fn build(config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-    Ok(Arc::new(House::new(config, root, health)))
-}
+gjallarhorn_service::deprecated_role_names!(HouseExporter);
 
 impl Role for House {
     fn table(&self) -> &'static [&'static Definition] {
@@ -114,9 +124,3 @@ fn of_probes(poll: Poll, count: usize) -> Poll {
     let poll = poll.deadline(DEADLINE * turns);
     if turns > 1 { poll.stale_after(2 * DEADLINE * turns) } else { poll }
 }
-
-/// The role has no child process.
-pub const CHILD: Option<ChildMain> = None;
-
-/// What `discover house` prints: a section of the configuration for the UPS and the network of this host.
-pub const PROPOSE: Propose<Config> = Some(|config, root, _state| crate::discover::text(config, root));

@@ -18,4 +18,5 @@ pub mod labels;
 pub mod observe;
 pub mod parse;
 pub mod role;
+mod setup;
 pub mod source;

@@ -1,4 +1,4 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`NodeExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -6,9 +6,10 @@ use std::time::Duration;
 
 use gjallarhorn_host::root::Root;
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
+use gjallarhorn_service::role::{Poll, Role};
 use gjallarhorn_service::{Failure, Timestamp, secret};
 
 pub use crate::config::Config;
@@ -17,44 +18,43 @@ pub use crate::families::TABLE;
 use crate::role::{KERNEL, NAMES, Node, RESTORERS, SWAP_WATCH, SWAPS};
 use crate::source::kernel;
 
-/// What the role monitors.
-pub const ABOUT: &str = "Whether a host is configured as Kubernetes needs it: swap, names, control groups.";
-
-/// The alert rules for its metrics.
-pub const RULES: &str = include_str!("../../../rules/essential/node.yaml");
-
-/// Whether the role runs only because of its section in the configuration. If not, a role that was found once is expected from then
-/// on.
-pub const IS_CONFIGURED: bool = false;
-
-/// The port when only this role is served.
-pub const PORT: u16 = 19136;
-
 /// The deadline for files of the kernel.
 const KERNEL_DEADLINE: Duration = Duration::from_secs(5);
 /// The deadline for some hundred small files on a slow SD card.
 const DISK_DEADLINE: Duration = Duration::from_secs(30);
 
-/// Describes the swap of the machine below `root`.
-///
-/// # Errors
-/// `absent` if this is not a Linux machine.
-pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
-    let swaps = kernel::swaps(&Root::new(root))?;
-    Ok(match swaps.devices.as_slice() {
-        _ if swaps.is_off() => "swap is off".into(),
-        [device] => format!("swap is on ({})", device.path),
-        devices => format!("swap is on ({} devices)", devices.len()),
-    })
+/// The role `node`, for the list of roles.
+#[derive(Clone, Copy, Debug)]
+pub struct NodeExporter;
+
+impl Exporter for NodeExporter {
+    type Config = Config;
+
+    const ABOUT: &str = "Whether a host is configured as Kubernetes needs it: swap, names, control groups.";
+    const PORT: u16 = 19136;
+    const TABLE: &[&Definition] = TABLE;
+    const RULES: &str = include_str!("../../../rules/essential/node.yaml");
+
+    /// Describes the swap of the machine below `root`.
+    ///
+    /// # Errors
+    /// `absent` if this is not a Linux machine.
+    fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
+        let swaps = kernel::swaps(&Root::new(root))?;
+        Ok(match swaps.devices.as_slice() {
+            _ if swaps.is_off() => "swap is off".into(),
+            [device] => format!("swap is on ({})", device.path),
+            devices => format!("swap is on ({} devices)", devices.len()),
+        })
+    }
+
+    /// Creates the role. It keeps no data over a restart.
+    fn build(config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Node::new(config, root, health, &secret::environment)))
+    }
 }
 
-/// Creates the role. It keeps no data over a restart.
-///
-/// # Errors
-/// None.
-pub fn build(config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-    Ok(Arc::new(Node::new(config, root, health, &secret::environment)))
-}
+gjallarhorn_service::deprecated_role_names!(NodeExporter);
 
 impl Role for Node {
     fn table(&self) -> &'static [&'static Definition] {
@@ -90,9 +90,3 @@ impl Role for Node {
         explain::text(self, now)
     }
 }
-
-/// The role has no child process.
-pub const CHILD: Option<ChildMain> = None;
-
-/// The role finds everything without a configuration.
-pub const PROPOSE: Propose<Config> = None;

@@ -1,12 +1,14 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`PiExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
 
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
+use gjallarhorn_service::role::{ChildMain, Poll, Role};
+use gjallarhorn_service::setup::{Right, Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, Timestamp, child};
 
 pub use crate::config::Config;
@@ -21,39 +23,55 @@ use crate::source::devices;
 use crate::source::firmware::Mailbox;
 use crate::source::machine::Machine;
 
-/// What the role monitors.
-pub const ABOUT: &str = "Temperature, throttling, power supply and fans of a Raspberry Pi.";
-
-/// The alert rules for its metrics.
-pub const RULES: &str = include_str!("../../../rules/essential/pi.yaml");
-
-/// Whether the role runs only because of its section in the configuration. If not, a role that was found once is expected from then
-/// on.
-pub const IS_CONFIGURED: bool = false;
-
-/// The port when only this role is served.
-pub const PORT: u16 = 19135;
-
-/// The verb with which the program runs [`CHILD`].
+/// The verb with which the program runs the child process.
 const CHILD_VERB: &str = "pi-child";
 
 /// A poll of the firmware can take this many deadlines: one to wait for another poll, and two for its own exchanges.
 const DEADLINES: u32 = 3;
-/// Finds out whether the machine below `root` is a Raspberry Pi. Returns its model as text.
-///
-/// # Errors
-/// `absent` if it is not.
-pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
-    Machine::new(root).identify()
+
+/// The role `pi`, for the list of roles.
+#[derive(Clone, Copy, Debug)]
+pub struct PiExporter;
+
+impl Exporter for PiExporter {
+    type Config = Config;
+
+    const ABOUT: &str = "Temperature, throttling, power supply and fans of a Raspberry Pi.";
+    const PORT: u16 = 19135;
+    const TABLE: &[&Definition] = TABLE;
+    const RULES: &str = include_str!("../../../rules/essential/pi.yaml");
+    /// The main function of the child process, which asks the firmware.
+    const CHILD: Option<ChildMain> = Some(|arguments| {
+        let (folder, lock) = child::parse_arguments(arguments)?;
+        devices::serve(folder, lock)
+    });
+
+    /// Finds out whether the machine below `root` is a Raspberry Pi. Returns its model as text.
+    ///
+    /// # Errors
+    /// `absent` if it is not.
+    fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
+        Machine::new(root).identify()
+    }
+
+    /// Creates the role and starts its child process, which asks the firmware.
+    ///
+    /// # Errors
+    /// The child process cannot be started.
+    fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Pi::new(config, root, health, Box::new(start_child(config, root, state)?))))
+    }
+
+    fn rights(_config: &Config, root: &Path) -> Vec<Right> {
+        crate::setup::rights(root)
+    }
+
+    fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
+        crate::setup::steps(setup)
+    }
 }
 
-/// Creates the role and starts its child process, which asks the firmware.
-///
-/// # Errors
-/// The child process cannot be started.
-pub fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-    Ok(Arc::new(Pi::new(config, root, health, Box::new(start_child(config, root, state)?))))
-}
+gjallarhorn_service::deprecated_role_names!(PiExporter);
 
 pub(crate) fn start_child(config: &Config, root: &Path, state: &Path) -> Result<Mailbox, Failure> {
     Mailbox::start(&child::arguments(CHILD_VERB, &config.devices(root), state)?)
@@ -101,12 +119,3 @@ impl Role for Pi {
         explain::text(self, now)
     }
 }
-
-/// The main function of the child process, which asks the firmware.
-pub const CHILD: Option<ChildMain> = Some(|arguments| {
-    let (folder, lock) = child::parse_arguments(arguments)?;
-    devices::serve(folder, lock)
-});
-
-/// The role finds everything without a configuration.
-pub const PROPOSE: Propose<Config> = None;

@@ -21,4 +21,5 @@ pub mod parse;
 mod polls;
 pub mod record;
 pub mod role;
+mod setup;
 pub mod source;

@@ -11,6 +11,9 @@ use serde::{Deserialize, Deserializer};
 
 use crate::parse::etcd::Endpoint;
 
+/// The port when only this role is served.
+pub(crate) const PORT: u16 = 19137;
+
 /// dqlite's data folder, unless `args/k8s-dqlite` names another.
 pub const BACKEND_FOLDER: &str = "/var/snap/microk8s/current/var/kubernetes/backend";
 

@@ -1,16 +1,18 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`QuorumExporter`].
 
 use std::net::SocketAddr;
 use std::path::Path;
 use std::sync::Arc;
 
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::http::{Head, Reply};
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
+use gjallarhorn_service::role::{Poll, Role};
 use gjallarhorn_service::secret::environment;
+use gjallarhorn_service::setup::Right;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 pub use crate::config::Config;
@@ -25,40 +27,54 @@ use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::Discovery;
 pub use crate::source::peer_exporters::MEMBERS_PATH;
 
-/// What the role watches.
-pub const ABOUT: &str = "Whether the MicroK8s cluster survives one more failure, and which node is safe to stop.";
+/// The role `quorum`, for the list of roles.
+#[derive(Clone, Copy, Debug)]
+pub struct QuorumExporter;
 
-/// The alert rules that watch it.
-pub const RULES: &str = include_str!("../../../rules/essential/quorum.yaml");
+impl Exporter for QuorumExporter {
+    type Config = Config;
 
-/// Whether the role runs only because of its section in the configuration. If not, a role that was found once is expected from then
-/// on.
-pub const IS_CONFIGURED: bool = false;
+    const ABOUT: &str = "Whether the MicroK8s cluster survives one more failure, and which node is safe to stop.";
+    const PORT: u16 = crate::config::PORT;
+    const TABLE: &[&Definition] = TABLE;
+    const RULES: &str = include_str!("../../../rules/essential/quorum.yaml");
 
-/// Where the role listens when it is served alone.
-pub const PORT: u16 = 19137;
-
-/// Describes the MicroK8s or etcd on the machine below `root`.
-///
-/// # Errors
-/// `absent` if there is none; `denied` with the command that grants it.
-pub fn look(config: &Config, root: &Path) -> Result<String, Failure> {
-    let microk8s = Microk8s::new(root);
-    if let Err(failure) = microk8s.check_installed() {
-        return if failure.kind == FailureKind::Absent { look_for_etcd(config, root) } else { Err(failure) };
+    /// Describes the MicroK8s or etcd on the machine below `root`.
+    ///
+    /// # Errors
+    /// `absent` if there is none; `denied` with the command that grants it.
+    fn look(config: &Config, root: &Path) -> Result<String, Failure> {
+        let microk8s = Microk8s::new(root);
+        if let Err(failure) = microk8s.check_installed() {
+            return if failure.kind == FailureKind::Absent { look_for_etcd(config, root) } else { Err(failure) };
+        }
+        let version = microk8s.snap().map_or_else(|_| "of unknown version".to_owned(), |snap| snap.version);
+        match NodeKind::of(microk8s.locks().ok().as_ref()) {
+            NodeKind::Dqlite => {}
+            NodeKind::Worker => return Ok(format!("MicroK8s {version}, a worker")),
+            NodeKind::Etcd => return Ok(format!("MicroK8s {version} with etcd")),
+        }
+        let info = microk8s.info()?;
+        Ok(match microk8s.cluster_yaml().map(|file| file.members.len()) {
+            Ok(count) => format!("MicroK8s {version}, member {} of a cluster of {count}", info.address),
+            Err(_) => format!("MicroK8s {version}, member {}", info.address),
+        })
     }
-    let version = microk8s.snap().map_or_else(|_| "of unknown version".to_owned(), |snap| snap.version);
-    match NodeKind::of(microk8s.locks().ok().as_ref()) {
-        NodeKind::Dqlite => {}
-        NodeKind::Worker => return Ok(format!("MicroK8s {version}, a worker")),
-        NodeKind::Etcd => return Ok(format!("MicroK8s {version} with etcd")),
+
+    /// The role, ready to run. Its state file is in the folder `state`.
+    ///
+    /// # Errors
+    /// A state file of a newer version of the exporter.
+    fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Quorum::new(config, root, state, health)?))
     }
-    let info = microk8s.info()?;
-    Ok(match microk8s.cluster_yaml().map(|file| file.members.len()) {
-        Ok(count) => format!("MicroK8s {version}, member {} of a cluster of {count}", info.address),
-        Err(_) => format!("MicroK8s {version}, member {}", info.address),
-    })
+
+    fn rights(_config: &Config, root: &Path) -> Vec<Right> {
+        crate::setup::rights(root)
+    }
 }
+
+gjallarhorn_service::deprecated_role_names!(QuorumExporter);
 
 /// The files of k3s and kubeadm are closed to this user until `setup` has run, and may be those of a k3s without etcd. That is
 /// no reason to run the role and raise an alarm.
@@ -91,14 +107,6 @@ pub fn ask_as_member(config: &Config, root: &Path, address: SocketAddr, query: &
     runtime.block_on(discovery.ask(&address.ip().to_string(), address.port(), query))
 }
 
-/// The role, ready to run. Its state file is in the folder `state`.
-///
-/// # Errors
-/// A state file of a newer version of the exporter.
-pub fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-    Ok(Arc::new(Quorum::new(config, root, state, health)?))
-}
-
 impl Role for Quorum {
     fn table(&self) -> &'static [&'static Definition] {
         TABLE
@@ -120,9 +128,3 @@ impl Role for Quorum {
         self.shared.answer(request, now)
     }
 }
-
-/// The role has no child process.
-pub const CHILD: Option<ChildMain> = None;
-
-/// The role finds everything without a configuration.
-pub const PROPOSE: Propose<Config> = None;

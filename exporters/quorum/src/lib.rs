@@ -20,4 +20,5 @@ pub mod model;
 mod observe;
 pub mod parse;
 pub mod role;
+mod setup;
 pub mod source;

@@ -1,4 +1,4 @@
-//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists this module.
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`SmartExporter`].
 
 use std::path::Path;
 use std::sync::Arc;
@@ -6,33 +6,17 @@ use std::time::Duration;
 
 use gjallarhorn_host::root::{Entry, Root};
 use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::exporter::Exporter;
 use gjallarhorn_service::health::Health;
 use gjallarhorn_service::results::Results;
-use gjallarhorn_service::role::{ChildMain, Poll, Propose, Role};
+use gjallarhorn_service::role::{Poll, Role};
+use gjallarhorn_service::setup::{Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 pub use super::config::Config;
 pub use super::families::TABLE;
 use super::observe::{self, Parsed};
 use super::readings::{Disk, FILE, Readings};
-
-/// What the role monitors.
-pub const ABOUT: &str = "Health of disks (SMART and NVMe), from the file of the timer gjallarhorn-smart.";
-
-/// The alert rules for its metrics.
-pub const RULES: &str = include_str!("../../../../rules/essential/smart.yaml");
-
-/// The role is not missed after `setup --undo` has deleted the file. A timer that stops leaves an old file, which is reported.
-pub const IS_CONFIGURED: bool = true;
-
-/// The port when only this role is served.
-pub const PORT: u16 = 19140;
-
-/// The role has no child process.
-pub const CHILD: Option<ChildMain> = None;
-
-/// The role finds everything without a configuration.
-pub const PROPOSE: Propose<Config> = None;
 
 /// The source of the file.
 pub(super) const TIMER: &str = "timer";
@@ -46,25 +30,43 @@ pub(super) struct Smart {
     results: Results,
 }
 
-/// Finds out whether the timer has written its file on the machine below `root`.
-///
-/// # Errors
-/// `absent` if it has not.
-pub fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
-    match Root::new(root).entry(FILE)? {
-        Entry::Absent => Err(Failure::new(FailureKind::Absent, "find", format!("/{FILE}"))
-            .because("`sudo gjallarhorn-exporter setup --smart` starts the timer that writes it")),
-        _ => Ok("the readings of the timer gjallarhorn-smart".to_owned()),
+/// The role `smart`, for the list of roles.
+#[derive(Clone, Copy, Debug)]
+pub struct SmartExporter;
+
+impl Exporter for SmartExporter {
+    type Config = Config;
+
+    const ABOUT: &str = "Health of disks (SMART and NVMe), from the file of the timer gjallarhorn-smart.";
+    const PORT: u16 = 19140;
+    const TABLE: &[&Definition] = TABLE;
+    const RULES: &str = include_str!("../../../../rules/essential/smart.yaml");
+    /// The role is not missed after `setup --undo` has deleted the file. A timer that stops leaves an old file, which is reported.
+    const IS_CONFIGURED: bool = true;
+
+    /// Finds out whether the timer has written its file on the machine below `root`.
+    ///
+    /// # Errors
+    /// `absent` if it has not.
+    fn look(_config: &Config, root: &Path) -> Result<String, Failure> {
+        match Root::new(root).entry(FILE)? {
+            Entry::Absent => Err(Failure::new(FailureKind::Absent, "find", format!("/{FILE}"))
+                .because("`sudo gjallarhorn-exporter setup --smart` starts the timer that writes it")),
+            _ => Ok("the readings of the timer gjallarhorn-smart".to_owned()),
+        }
+    }
+
+    /// Creates the role. It keeps no data of its own.
+    fn build(_config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Smart::new(root, health)))
+    }
+
+    fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
+        super::setup::steps(setup)
     }
 }
 
-/// Creates the role. It keeps no data of its own.
-///
-/// # Errors
-/// None.
-pub fn build(_config: &Config, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
-    Ok(Arc::new(Smart::new(root, health)))
-}
+gjallarhorn_service::deprecated_role_names!(SmartExporter);
 
 impl Smart {
     pub(super) fn new(root: &Path, health: &Health) -> Smart {

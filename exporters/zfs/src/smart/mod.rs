@@ -15,6 +15,7 @@ mod growth;
 mod observe;
 pub mod parse;
 pub mod readings;
+mod setup;
 #[cfg(test)]
 mod tests;
 pub mod timer;

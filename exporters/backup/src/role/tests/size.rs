@@ -3,8 +3,9 @@
 use std::os::unix::fs::MetadataExt as _;
 
 use super::*;
-use crate::exporter::look;
+use crate::exporter::BackupExporter;
 use crate::model::{Backup as Copy, Item, Outcome, Reading};
+use gjallarhorn_service::exporter::Exporter as _;
 
 /// A source with so many items, each with two backups. The newest of the last item is a month old.
 struct Items(usize);
@@ -83,7 +84,7 @@ fn the_deadlines_that_come_first_are_left_out_last() {
 fn targets_past_the_limit_are_refused_by_check_and_named_by_the_role() {
     let folder = tempfile::tempdir().unwrap();
     let text = |count: usize| targets((0..count).map(|number| format!("t{number:04}")));
-    let check = |count| look(&parse("backup", &text(count)).unwrap(), folder.path());
+    let check = |count| BackupExporter::look(&parse("backup", &text(count)).unwrap(), folder.path());
     assert!(check(MOST_TARGETS).is_ok());
     let refusal = gjallarhorn_service::failure::chain(&check(MOST_TARGETS + 2).unwrap_err());
     assert!(refusal.contains("1002 targets") && refusal.contains("t1000, t1001"), "{refusal}");

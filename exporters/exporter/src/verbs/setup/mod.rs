@@ -1,82 +1,66 @@
-//! `setup`: gives the service of systemd the rights that the roles of this host need, and adds backups to the configuration.
+//! `setup`: asks each role what it needs on this host, shows all changes, makes them, and restarts the service.
 //!
-//! - [`rights`]: what the service needs on this host, as a drop-in of its unit. [`firmware`]: the rule of udev for a Pi.
-//! - [`backups`]: which backups to watch. [`house`]: whether to watch the UPS and the internet. [`edit`]: adds them to the
-//!   configuration file.
-//! - [`smart`]: whether to start the timer that reads the health of the disks.
-//! - [`service`]: restarts the service, and says what it reads.
+//! - [`drop_in`]: the rights of the service. [`service`]: restarts it, and says what it reads.
+//! - The part of a role is in its crate, behind [`gjallarhorn_service::exporter::Exporter`].
 
-mod backups;
-mod edit;
-mod firmware;
-mod house;
-mod rights;
+mod drop_in;
 mod service;
-mod smart;
 
-use std::fs;
-use std::io::{self, Write as _};
+use std::collections::BTreeSet;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use anyhow::{Context as _, bail};
-use gjallarhorn_service::FailureKind;
-use gjallarhorn_service::bounded;
+use anyhow::bail;
 use gjallarhorn_service::config::parse;
+use gjallarhorn_service::setup::{Setup, Step, current, indented, without_additions};
 use nix::unistd::geteuid;
 
-use super::{discover, print};
+use super::discover;
 use crate::assembly;
-use crate::cli::DEFAULT_FILE;
-use crate::cli::{Options, SetupFlags};
+use crate::cli::{DEFAULT_FILE, Options, SetupFlags};
 use crate::paths::Paths;
-use crate::registry::Settings;
+use crate::registry::{ROLES, Settings};
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
-
-/// The drop-in of the unit, below the root of the host.
-const DROP_IN: &str = "etc/systemd/system/gjallarhorn-exporter.service.d/setup.conf";
-/// The largest file that is changed.
-const LIMIT_BYTES: usize = 1024 * 1024;
-
-/// A file that has to change.
-#[derive(Debug, PartialEq, Eq)]
-struct Change {
-    path: PathBuf,
-    /// Its new text; `None` to delete it.
-    text: Option<String>,
-    /// What changes, for the user. Several lines.
-    about: String,
-}
 
 pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyhow::Result<ExitCode> {
     check_host(paths, flags)?;
     let settings = assembly::settings(options)?;
     let seen = SeenRoles::load(&paths.state).unwrap_or_else(|_| SeenRoles::none(&paths.state));
     let candidates = selection::candidates(options, &settings, paths, &seen);
-    let changes =
-        if flags.undo { undo(options, paths)? } else { changes(options, paths, flags, &settings, &candidates)? };
-    let timer = smart::step(&paths.root, flags)?;
-    let is_unchanged = changes.is_empty() && timer.is_none();
-    if flags.dry_run {
-        return print_only(&paths.root, &changes, timer);
+    let setup = &mut Setup {
+        root: &paths.root,
+        state: &paths.state,
+        may_ask: !flags.yes && !flags.dry_run,
+        is_undo: flags.undo,
+        requested: if flags.smart { &["smart"] } else { &[] },
+        input: &mut io::stdin().lock(),
+        output: &mut io::stdout(),
+    };
+    let file = options.config_file().unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
+    let mut steps = if flags.undo { undo(&file, setup)? } else { changes(&file, settings, &candidates, setup)? };
+    for kind in ROLES {
+        steps.extend((kind.steps)(setup)?);
     }
-    if !is_unchanged && !flags.yes && !is_confirmed()? {
-        print("Nothing was changed.\n")?;
+    if flags.dry_run {
+        setup.print(&dry_run(&steps))?;
         return Ok(ExitCode::SUCCESS);
     }
-    changes.iter().try_for_each(Change::apply)?;
-    firmware::apply(&paths.root, &changes)?;
-    timer.into_iter().try_for_each(smart::Step::apply)?;
-    if is_unchanged && service::is_serving(options) {
-        print("\nNothing had to be changed. The service is running:\n")?;
+    if !steps.is_empty() && !flags.yes && !setup.confirm("\nDo this, and restart the service?", true)? {
+        setup.print("Nothing was changed.\n")?;
+        return Ok(ExitCode::SUCCESS);
+    }
+    steps.iter().try_for_each(Step::apply)?;
+    if steps.is_empty() && service::is_serving(options) {
+        setup.print("\nNothing had to be changed. The service is running:\n")?;
     } else {
         service::restart(options)?;
-        print("\nThe service was restarted and is running:\n")?;
+        setup.print("\nThe service was restarted and is running:\n")?;
     }
-    print(&service::report(options, &candidates))?;
+    setup.print(&service::report(options, &candidates))?;
     if !flags.undo {
-        print(&service::scrape_job(options, &paths.root))?;
+        setup.print(&service::scrape_job(options, &paths.root))?;
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -101,107 +85,75 @@ fn check_host(paths: &Paths, flags: &SetupFlags) -> anyhow::Result<()> {
     service::check_unit()
 }
 
-/// Says what this host has and what the service needs, asks which backups to watch, and returns what has to change.
+/// Says what this host has, lets each role add to the configuration, and returns the changes of that and of the drop-in.
 fn changes(
-    options: &Options,
-    paths: &Paths,
-    flags: &SetupFlags,
-    settings: &Settings,
+    file: &Path,
+    mut settings: Settings,
     candidates: &[Candidate],
-) -> anyhow::Result<Vec<Change>> {
-    print("This host has:\n")?;
+    setup: &mut Setup<'_>,
+) -> anyhow::Result<Vec<Step>> {
+    setup.print("This host has:\n")?;
     for candidate in candidates.iter().filter(|candidate| candidate.runs()) {
-        print(&format!("  {}\n", discover::line(candidate)))?;
+        setup.print(&format!("  {}\n", discover::line(candidate)))?;
     }
-    let (file, may_ask) = (config_path(options), !flags.yes && !flags.dry_run);
-    let mut changes = Vec::from_iter(backups::add(settings, paths, &file, may_ask)?);
-    let text = changes.first().map_or_else(|| current(&file), |change| Ok(change.text.clone()))?;
-    changes.extend(house::add(settings, paths, &file, &text.unwrap_or_default(), may_ask)?);
-    let settings = match changes.last().and_then(|change: &Change| change.text.as_ref()) {
-        Some(text) => &parse("the new configuration", text)?,
-        None => settings,
-    };
-    changes.extend(drop_in(&paths.root, rights::text(&rights::needed(&paths.root, settings)))?);
-    changes.extend(firmware::change(&paths.root)?);
-    changes.iter().try_for_each(|change| print(&format!("\n{}", change.about)))?;
-    Ok(changes)
+    let (mut text, mut changes) = (current(file)?.unwrap_or_default(), Vec::new());
+    for kind in ROLES {
+        if let Some(edit) = (kind.configure)(&settings, file, &text, setup)? {
+            (settings, text) = (parse("the new configuration", &edit.text)?, edit.text);
+            changes.push((vec![Step::Write(file.to_owned(), text.clone())], edit.about));
+        }
+    }
+    changes.extend(drop_in::change(setup.root, &drop_in::needed(setup.root, &settings))?);
+    changes.iter().try_for_each(|(_, about)| setup.print(&format!("\n{about}")))?;
+    Ok(changes.into_iter().flat_map(|(steps, _)| steps).collect())
 }
 
-/// What has to change to remove everything that `setup` made.
-fn undo(options: &Options, paths: &Paths) -> anyhow::Result<Vec<Change>> {
+/// Removes what `setup` added to the configuration, and the drop-in.
+fn undo(file: &Path, setup: &mut Setup<'_>) -> anyhow::Result<Vec<Step>> {
     let mut changes = Vec::new();
-    changes.extend(backups::remove(&config_path(options))?);
-    changes.extend(drop_in(&paths.root, None)?);
-    changes.extend(firmware::remove(&paths.root)?);
-    changes.iter().try_for_each(|change| print(&format!("{}\n", change.about)))?;
-    Ok(changes)
-}
-
-/// The change of the drop-in to this text, if it is another one now.
-fn drop_in(root: &Path, text: Option<String>) -> anyhow::Result<Option<Change>> {
-    let path = root.join(DROP_IN);
-    let about = match &text {
-        Some(text) => format!("The service needs more rights. {} will be:\n\n{}", path.display(), indented(text)),
-        None => format!("{} will be deleted.\n", path.display()),
-    };
-    Ok((current(&path)? != text).then_some(Change { path, text, about }))
-}
-
-/// The configuration file that the service reads.
-fn config_path(options: &Options) -> PathBuf {
-    options.config_file().unwrap_or_else(|| PathBuf::from(DEFAULT_FILE))
-}
-
-/// The text of a file; `None` if it does not exist.
-fn current(path: &Path) -> anyhow::Result<Option<String>> {
-    match bounded::read_text(path, LIMIT_BYTES) {
-        Ok(text) => Ok(Some(text)),
-        Err(failure) if failure.kind == FailureKind::Absent => Ok(None),
-        Err(failure) => Err(failure.into()),
+    match valid_without_additions(&current(file)?.unwrap_or_default()) {
+        Some((_, removed)) if removed.is_empty() => {}
+        Some((rest, removed)) => {
+            let about = format!("From {} will be deleted:\n\n{}", file.display(), indented(&removed));
+            changes.push((vec![Step::Write(file.to_owned(), rest)], about));
+        }
+        None => {
+            let advice = "The backups in it that `setup` added cannot be removed without harm to the rest";
+            setup.print(&format!("{advice}: please delete them by hand in {}.\n", file.display()))?;
+        }
     }
+    changes.extend(drop_in::change(setup.root, &BTreeSet::new())?);
+    changes.iter().try_for_each(|(_, about)| setup.print(&format!("{about}\n")))?;
+    Ok(changes.into_iter().flat_map(|(steps, _)| steps).collect())
 }
 
-fn indented(text: &str) -> String {
-    text.lines().map(|line| format!("    {line}").trim_end().to_owned() + "\n").collect()
-}
-
-impl Change {
-    fn apply(&self) -> anyhow::Result<()> {
-        let Change { path, text, .. } = self;
-        let folder = path.parent().unwrap_or(Path::new("/"));
-        let done = match text {
-            Some(text) => fs::create_dir_all(folder).and_then(|()| fs::write(path, text)),
-            // The folder may have drop-ins of others.
-            None if path.ends_with(DROP_IN) => fs::remove_file(path).map(|()| drop(fs::remove_dir(folder))),
-            None => fs::remove_file(path),
-        };
-        done.with_context(|| format!("cannot change {}", path.display()))
-    }
+/// The configuration without what `setup` added, and the lines that are removed. `None` if the rest would be invalid.
+fn valid_without_additions(text: &str) -> Option<(String, String)> {
+    without_additions(text).filter(|(rest, _)| parse::<Settings>("", rest).is_ok())
 }
 
 /// `--dry-run`: the commands that would follow. The files were printed before.
-fn print_only(root: &Path, changes: &[Change], timer: Option<smart::Step>) -> anyhow::Result<ExitCode> {
-    let udev = firmware::commands(root, changes).into_iter().map(|arguments| format!("    udevadm {arguments}\n"));
-    let systemctl = timer.iter().flat_map(|step| step.commands()).chain(&service::RESTART);
-    let commands: String = udev.chain(systemctl.map(|words| format!("    systemctl {}\n", words.join(" ")))).collect();
-    let is_unchanged = changes.is_empty() && timer.is_none();
-    print(&if is_unchanged { "\nNothing has to be changed.\n".to_owned() } else { format!("\nThen:\n\n{commands}") })?;
-    Ok(ExitCode::SUCCESS)
-}
-
-fn is_confirmed() -> anyhow::Result<bool> {
-    let answer = ask("\nDo this, and restart the service? [Y/n] ")?;
-    Ok(answer.is_some_and(|answer| matches!(answer.to_lowercase().as_str(), "" | "y" | "yes")))
-}
-
-/// Asks a question on the terminal; `None` if nobody answers, as in a script.
-fn ask(question: &str) -> anyhow::Result<Option<String>> {
-    print(question)?;
-    io::stdout().flush()?;
-    let mut answer = String::new();
-    let count = io::stdin().read_line(&mut answer).context("cannot read the answer")?;
-    if count == 0 {
-        print("\nThere is no answer on standard input. In a script, use --yes.\n")?;
+fn dry_run(steps: &[Step]) -> String {
+    if steps.is_empty() {
+        return "\nNothing has to be changed.\n".to_owned();
     }
-    Ok((count > 0).then(|| answer.trim().to_owned()))
+    let restart = service::restart_steps();
+    let commands = steps.iter().chain(&restart).filter_map(Step::command);
+    format!("\nThen:\n\n{}", commands.map(|command| format!("    {command}\n")).collect::<String>())
+}
+
+#[cfg(test)]
+mod tests {
+    use gjallarhorn_service::setup::appended;
+
+    use super::*;
+
+    #[test]
+    fn what_would_break_the_rest_is_not_removed() {
+        let edited = appended("", "backup:\n  targets:\n    photos: {runs: {}}\n");
+        assert_eq!(valid_without_additions(&edited), Some((String::new(), edited.clone())));
+        let used = format!("{edited}    dumps: {{runs: {{}}}}\n");
+        assert_eq!(parse::<Settings>("", &used).unwrap().backup.targets.len(), 2);
+        assert_eq!(valid_without_additions(&used), None);
+    }
 }

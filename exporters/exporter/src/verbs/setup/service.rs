@@ -3,20 +3,18 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
-use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
+use gjallarhorn_service::setup::Step;
 use gjallarhorn_service::{Timestamp, bounded, runtime};
 
 use super::super::running;
 use crate::cli::Options;
-use crate::registry::COMBINED_PORT;
+use crate::registry::{COMBINED_PORT, Kind};
 use crate::selection::Candidate;
 
 const UNIT: &str = "gjallarhorn-exporter.service";
-/// What is run after a change.
-pub(super) const RESTART: [&[&str]; 2] = [&["daemon-reload"], &["restart", UNIT]];
 /// How long the service may take until it has read every source once.
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
 const PAUSE: Duration = Duration::from_millis(200);
@@ -26,16 +24,14 @@ const MOST_ERRORS: usize = 3;
 const RULES: &str = "/usr/share/gjallarhorn-exporter/rules";
 const WITHOUT_PACKAGE: &str = "which `gjallarhorn-exporter rules FOLDER` writes";
 
-pub(super) fn systemctl(arguments: &[&str]) -> anyhow::Result<()> {
-    let output = Command::new("systemctl").args(arguments).output().context("cannot start systemctl")?;
-    let error = String::from_utf8_lossy(&output.stderr);
-    ensure!(output.status.success(), "`systemctl {}` failed: {}", arguments.join(" "), error.trim());
-    Ok(())
+/// What is run after a change.
+pub(super) fn restart_steps() -> [Step; 2] {
+    [Step::run("systemctl daemon-reload"), Step::run(format!("systemctl restart {UNIT}"))]
 }
 
 /// Checks that the unit is installed.
 pub(super) fn check_unit() -> anyhow::Result<()> {
-    if systemctl(&["cat", UNIT]).is_err() {
+    if Step::run(format!("systemctl cat {UNIT}")).apply().is_err() {
         bail!(
             "there is no {UNIT} on this host. Install the package gjallarhorn-exporter, or the unit: \
              deploy/systemd/{UNIT} in the sources"
@@ -47,7 +43,7 @@ pub(super) fn check_unit() -> anyhow::Result<()> {
 /// Restarts the service and waits until it has read every source once.
 pub(super) fn restart(options: &Options) -> anyhow::Result<()> {
     let log = format!("Its log: journalctl -u {UNIT} -n 20. To go back: gjallarhorn-exporter setup --undo");
-    RESTART.iter().try_for_each(|arguments| systemctl(arguments)).with_context(|| log.clone())?;
+    restart_steps().iter().try_for_each(Step::apply).with_context(|| log.clone())?;
     let began = Timestamp::now();
     while !is_serving(options) {
         ensure!(began.elapsed() < READY_TIMEOUT, "the service is not ready after {} s. {log}", READY_TIMEOUT.as_secs());
@@ -72,7 +68,7 @@ fn address(options: &Options) -> String {
 /// Which roles may read everything, and what the others may not read.
 pub(super) fn report(options: &Options, candidates: &[Candidate]) -> String {
     let mut text = String::new();
-    for role in candidates.iter().map(|candidate| candidate.kind.name) {
+    for Kind { name: role, advice, .. } in candidates.iter().map(|candidate| candidate.kind) {
         let response = running::ask(options, &address(options), &format!("/explain/{role}"));
         let Some(response) = response.filter(|response| response.status == 200) else { continue };
         let denied = denied(&response.body);
@@ -81,7 +77,7 @@ pub(super) fn report(options: &Options, candidates: &[Candidate]) -> String {
         } else {
             let _ =
                 writeln!(text, "  {role}: may not read everything. `gjallarhorn-exporter explain {role}` says more");
-            denied.iter().for_each(|line| _ = writeln!(text, "    {line}{}", hand_over(role, line)));
+            denied.iter().for_each(|line| _ = writeln!(text, "    {line}{}", advice(line).unwrap_or_default()));
         }
     }
     text
@@ -90,20 +86,6 @@ pub(super) fn report(options: &Options, candidates: &[Candidate]) -> String {
 /// The errors of missing rights in the text of `explain`, each once, and not more than a few.
 fn denied(explanation: &str) -> BTreeSet<&str> {
     explanation.lines().map(str::trim).filter(|line| line.contains(": denied")).take(MOST_ERRORS).collect()
-}
-
-/// How the service gets a secret that only root may read. Other errors name their command themselves.
-fn hand_over(role: &str, error: &str) -> String {
-    let file = error.split_once("read /").and_then(|(_, rest)| rest.split_once(": denied")).map(|(file, _)| file);
-    let Some(file) = file.filter(|_| role == "backup" && !error.contains('`')) else { return String::new() };
-    let name = file.rsplit('/').next().unwrap_or(file);
-    format!(
-        "
-      Let systemd hand this file to the service: `sudo systemctl edit gjallarhorn-exporter`, and write
-        [Service]
-        LoadCredential={name}:/{file}
-      In the configuration, call it ${{CREDENTIALS_DIRECTORY}}/{name}, and run `setup` again."
-    )
 }
 
 /// What to add to Prometheus.
@@ -136,13 +118,5 @@ mod tests {
         let text =
             "quorum\n  files  denied, never read\n    read /x: denied: no; run `y`\n    read /x: denied: no; run `y`\n";
         assert_eq!(denied(text), BTreeSet::from(["read /x: denied: no; run `y`"]));
-    }
-
-    #[test]
-    fn a_secret_of_root_can_be_handed_over() {
-        let advice = hand_over("backup", "error  read /root/restic.key: denied: Permission denied");
-        assert!(advice.contains("LoadCredential=restic.key:/root/restic.key\n"), "{advice}");
-        assert_eq!(hand_over("backup", "read /srv/restic/config: denied: no; run `chgrp …`"), "");
-        assert_eq!(hand_over("node", "read /x: denied: no"), "");
     }
 }

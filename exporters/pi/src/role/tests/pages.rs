@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::*;
+use crate::exporter::PiExporter;
 use crate::families::TABLE;
+use gjallarhorn_service::exporter::Exporter as _;
 
 /// All machines that are a Raspberry Pi.
 const MACHINES: [&str; 8] = ["pi3-mainline", "pi4", "pi4-hot", "pi4-pod", "pi4-tags", "pi5", "pi5-undervolt", "zero2w"];
@@ -78,7 +80,7 @@ fn a_machine_that_is_not_a_raspberry_pi_has_no_samples() {
     assert_eq!(samples(&stage.page(at(0))), [""; 0]);
     assert_eq!(stage.round(BOARD, at(0)).unwrap_err().kind, FailureKind::Absent);
     assert_eq!(stage.role.explain(at(0)), "This is not a Raspberry Pi.\n");
-    assert_eq!(crate::exporter::look(&Config::default(), stage.machine.root()).unwrap_err().kind, FailureKind::Absent);
+    assert_eq!(PiExporter::look(&Config::default(), stage.machine.root()).unwrap_err().kind, FailureKind::Absent);
 }
 
 /// A pod in which only the host's `/sys` is mounted.

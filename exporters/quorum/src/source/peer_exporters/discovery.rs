@@ -16,7 +16,7 @@ use super::{BODY_LIMIT, ExporterReport, MAX_EXPORTERS, MEMBERS_PATH, PATH, faile
 use crate::source::cluster_secret::ClusterSecret;
 
 /// The ports of the program with all its roles, and of this role alone.
-pub const PORTS: [u16; 2] = [19134, crate::exporter::PORT];
+pub const PORTS: [u16; 2] = [19134, crate::config::PORT];
 /// A port that does not answer is left out of this many rounds while another port of its host does: a firewall may make each attempt
 /// last the whole timeout.
 const PAUSE_ROUNDS: u8 = 20;

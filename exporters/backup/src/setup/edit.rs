@@ -1,12 +1,10 @@
-//! Pure: adds sections and targets of backups to a configuration file, and removes them again. Not a byte of the rest changes.
+//! Pure: adds targets to a configuration file. Not a byte of the rest changes.
 
-use gjallarhorn_role_backup::discover::NewTarget;
 use gjallarhorn_service::config::parse;
+use gjallarhorn_service::setup::{BEGIN, ConfigFile, END, appended};
 
-use crate::registry::Settings;
-
-const BEGIN: &str = "# Added by `gjallarhorn-exporter setup`. `setup --undo` deletes everything from here";
-const END: &str = "# to here.";
+use crate::config::Config;
+use crate::discover::NewTarget;
 
 /// The section of a configuration with only these targets.
 pub(super) fn section(targets: &[NewTarget]) -> String {
@@ -17,18 +15,12 @@ fn lines(targets: &[NewTarget]) -> String {
     targets.iter().map(|target| target.yaml.as_str()).collect()
 }
 
-/// The configuration `text` with further targets; `None` if it would then mean anything else than it did, and these targets.
-pub(super) fn with_targets(text: &str, new: &[NewTarget]) -> Option<String> {
-    let mut expected: Settings = parse("", text).ok()?;
-    expected.backup.targets.extend(parse::<Settings>("", &section(new)).ok()?.backup.targets);
-    let edited = inserted(text, new)?;
-    (parse::<Settings>("", &edited).ok()? == expected).then_some(edited)
-}
-
-/// The text with a new section at its end.
-pub(super) fn appended(text: &str, section: &str) -> String {
-    let gap = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
-    format!("{text}{gap}{BEGIN}\n{section}{END}\n")
+/// The text of the file with further targets; `None` if it would then mean anything else than it did, and these targets.
+pub(super) fn with_targets(file: &ConfigFile<'_, Config>, new: &[NewTarget]) -> Option<String> {
+    let mut expected = file.section.clone();
+    expected.targets.extend(parse::<Config>("", &format!("targets:\n{}", lines(new))).ok()?.targets);
+    let edited = inserted(file.text, new)?;
+    ((file.section_in)(&edited)? == expected).then_some(edited)
 }
 
 /// The text with the targets below the `targets:` that is there, or with a new section at its end.
@@ -47,20 +39,10 @@ fn inserted(text: &str, new: &[NewTarget]) -> Option<String> {
     Some(format!("{before}{indent}{BEGIN}\n{block}{indent}{END}\n{after}"))
 }
 
-/// The configuration without what [`with_targets`] and [`appended`] added, and the lines that are removed. `None` if the rest would be invalid.
-pub(super) fn without_targets(text: &str) -> Option<(String, String)> {
-    let (mut rest, mut removed, mut is_added) = (String::new(), String::new(), false);
-    for line in text.split_inclusive('\n') {
-        is_added |= line.trim() == BEGIN;
-        (if is_added { &mut removed } else { &mut rest }).push_str(line);
-        is_added &= line.trim() != END;
-    }
-    // Without its end, the block would reach into what somebody else wrote.
-    (!is_added && parse::<Settings>("", &rest).is_ok()).then_some((rest, removed))
-}
-
 #[cfg(test)]
 mod tests {
+    use gjallarhorn_service::setup::without_additions;
+
     use super::*;
 
     fn photos() -> Vec<NewTarget> {
@@ -73,8 +55,26 @@ mod tests {
         }]
     }
 
+    /// A configuration file with one other section.
+    #[derive(Default, serde::Deserialize)]
+    #[serde(default, deny_unknown_fields)]
+    struct File {
+        backup: Config,
+        #[serde(rename = "zfs")]
+        _zfs: serde::de::IgnoredAny,
+    }
+
+    fn section_in(text: &str) -> Option<Config> {
+        Some(parse::<File>("", text).ok()?.backup)
+    }
+
+    fn with_photos(text: &str) -> Option<String> {
+        let section = &section_in(text).unwrap_or_default();
+        with_targets(&ConfigFile { path: "".as_ref(), text, section, section_in: &section_in }, &photos())
+    }
+
     fn names(text: &str) -> Vec<String> {
-        parse::<Settings>("", text).unwrap().backup.targets.into_keys().collect()
+        section_in(text).unwrap().targets.into_keys().collect()
     }
 
     #[test]
@@ -90,9 +90,9 @@ mod tests {
             ),
             ("backup:\r\n  targets:\r\n    dumps: {runs: {}}\r\n", &["dumps", "photos"]),
         ] {
-            let edited = with_targets(text, &photos()).unwrap_or_else(|| panic!("{text:?} was not edited"));
+            let edited = with_photos(text).unwrap_or_else(|| panic!("{text:?} was not edited"));
             assert_eq!(names(&edited), expected, "{edited}");
-            let (rest, removed) = without_targets(&edited).unwrap();
+            let (rest, removed) = without_additions(&edited).unwrap();
             assert_eq!(rest.trim_end(), text.trim_end(), "{edited}");
             assert!(removed.contains("photos:") && !removed.contains("dumps"), "{removed}");
         }
@@ -107,26 +107,7 @@ mod tests {
             "backup:\n  targets:\n    photos: {runs: {}, every: 1h}\n",
             "zzz: 1\n",
         ] {
-            assert_eq!(with_targets(text, &photos()), None, "{text}");
+            assert_eq!(with_photos(text), None, "{text}");
         }
-    }
-
-    #[test]
-    fn a_section_is_removed_like_a_target() {
-        let edited = appended(&with_targets("zfs: {}", &photos()).unwrap(), "house:\n  network: {}\n");
-        assert!(parse::<Settings>("", &edited).is_ok(), "{edited}");
-        let (rest, removed) = without_targets(&edited).unwrap();
-        assert_eq!(rest, "zfs: {}\n");
-        assert!(removed.contains("photos:") && removed.contains("network:"), "{removed}");
-    }
-
-    #[test]
-    fn what_would_break_the_rest_is_not_removed() {
-        let edited = with_targets("", &photos()).unwrap();
-        let used = format!("{edited}    dumps: {{runs: {{}}}}\n");
-        assert_eq!(names(&used), ["dumps", "photos"]);
-        assert_eq!(without_targets(&used), None);
-        assert_eq!(without_targets(&edited.replace(END, "")), None);
-        assert_eq!(without_targets("zfs: {}\n"), Some(("zfs: {}\n".into(), String::new())));
     }
 }

@@ -1,42 +1,55 @@
-//! The device of a Raspberry Pi's firmware. Ubuntu gives it only to root, and so does Raspberry Pi OS with some kernels. A rule of udev
-//! then gives it to the group video, which the service is in.
+//! The role's part of `setup`: the device of the firmware. Ubuntu gives it only to root, and so does Raspberry Pi OS with some kernels.
+//! A rule of udev then gives it to the group video, which the service is in.
 
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
-use std::process::Command;
 
-use anyhow::{Context as _, ensure};
-use gjallarhorn_role_pi::access;
+use gjallarhorn_service::setup::{Groups, Right, Setup, SetupError, Step, current, indented};
 
-use super::{Change, current, indented, rights};
+use crate::access;
+use crate::parse::answer::Device;
 
 /// The rule, below the root of the host. It comes after those of the distribution.
 const RULE: &str = "etc/udev/rules.d/99-gjallarhorn-exporter.rules";
 const HEAD: &str = "# Written by `gjallarhorn-exporter setup`, and deleted by `setup --undo`.\n";
+const RELOAD: &str = "udevadm control --reload";
 
-/// The change of the rule, if the service needs one and it is not in effect, or if it is no longer needed.
-pub(super) fn change(root: &Path) -> anyhow::Result<Option<Change>> {
-    let Some(device) = access::device(&root.join("dev")) else { return remove(root) };
+/// What the service needs on the host below `root`.
+pub(crate) fn rights(root: &Path) -> Vec<Right> {
+    let is_needed = access::device(&root.join("dev")) == Some(Device::Vcio);
+    let why = "this kernel has no other device to ask the Pi's firmware";
+    is_needed.then(|| Right::new("DeviceAllow=/dev/vcio r", why)).into_iter().collect()
+}
+
+/// Writes the rule if the service needs one and it is not in effect, and deletes it if it is no longer needed.
+pub(crate) fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
+    let root = setup.root;
+    let Some(device) = access::device(&root.join("dev")).filter(|_| !setup.is_undo) else { return remove(setup) };
     let (path, text) = (root.join(RULE), format!("{HEAD}{}\n", access::udev_rule(device)));
     if is_open(root, &root.join("dev").join(device.name())) {
-        return if current(&path)?.as_ref() == Some(&text) { Ok(None) } else { remove(root) };
+        return if current(&path)?.as_ref() == Some(&text) { Ok(Vec::new()) } else { remove(setup) };
     }
-    let about = format!(
-        "The service may not open /dev/{}, so it cannot see whether the CPU is throttled.{} {} will be:\n\n{}",
+    setup.print(&format!(
+        "\nThe service may not open /dev/{}, so it cannot see whether the CPU is throttled.{} {} will be:\n\n{}",
         device.name(),
         access::warning(device).map(|warning| format!(" {warning}")).unwrap_or_default(),
         path.display(),
         indented(&text)
-    );
-    Ok(Some(Change { path, text: Some(text), about }))
+    ))?;
+    let trigger = format!("udevadm trigger --settle --name-match={}", device.name());
+    Ok(vec![Step::Write(path, text), Step::run(RELOAD), Step::run(trigger)])
 }
 
-/// The removal of the rule, if there is one.
-pub(super) fn remove(root: &Path) -> anyhow::Result<Option<Change>> {
-    let path = root.join(RULE);
+/// Deletes the rule, if there is one.
+fn remove(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
+    let path = setup.root.join(RULE);
+    if current(&path)?.is_none() {
+        return Ok(Vec::new());
+    }
     let about = format!("{} will be deleted. The device keeps its group until the next boot.\n", path.display());
-    Ok(current(&path)?.map(|_| Change { path, text: None, about }))
+    setup.print(&if setup.is_undo { about + "\n" } else { format!("\n{about}") })?;
+    Ok(vec![Step::Delete(path), Step::run(RELOAD)])
 }
 
 /// Whether the group video may read the device.
@@ -46,34 +59,18 @@ fn is_open(root: &Path, device: &Path) -> bool {
         // A recording.
         return !device.join("open").exists();
     }
-    if rights::group_id(root, "video") == Some(found.gid()) {
+    if Groups::read(root).id("video") == Some(found.gid()) {
         found.mode() & 0o040 != 0
     } else {
         found.mode() & 0o004 != 0
     }
 }
 
-/// The arguments of each call of `udevadm` that these changes need.
-pub(super) fn commands(root: &Path, changes: &[Change]) -> Vec<String> {
-    let Some(change) = changes.iter().find(|change| change.path == root.join(RULE)) else { return Vec::new() };
-    let device = change.text.as_ref().and_then(|_| access::device(&root.join("dev")));
-    let apply = device.map(|device| format!("trigger --settle --name-match={}", device.name()));
-    std::iter::once("control --reload".to_owned()).chain(apply).collect()
-}
-
-/// Applies a changed rule to the device.
-pub(super) fn apply(root: &Path, changes: &[Change]) -> anyhow::Result<()> {
-    for arguments in commands(root, changes) {
-        let output = Command::new("udevadm").args(arguments.split(' ')).output().context("cannot start udevadm")?;
-        let error = String::from_utf8_lossy(&output.stderr);
-        ensure!(output.status.success(), "`udevadm {arguments}` failed: {}", error.trim());
-    }
-    Ok(())
-}
-
 #[cfg(test)]
 mod tests {
     use std::os::unix::fs::PermissionsExt as _;
+
+    use gjallarhorn_service::testing::with_setup;
 
     use super::*;
 
@@ -89,9 +86,9 @@ mod tests {
 
     /// The calls of `udevadm` after the change has been made.
     fn set_up(root: &Path) -> Vec<String> {
-        let changes = Vec::from_iter(change(root).unwrap());
-        changes.iter().for_each(|change| change.apply().unwrap());
-        commands(root, &changes)
+        let steps = with_setup(root, "", steps).0.unwrap();
+        steps.iter().filter(|step| step.command().is_none()).for_each(|step| step.apply().unwrap());
+        steps.iter().filter_map(Step::command).map(str::to_owned).collect()
     }
 
     #[test]
@@ -107,7 +104,7 @@ mod tests {
         ] {
             let host = tempfile::tempdir().unwrap();
             device(host.path(), name, mode, is_video);
-            let applied = set_up(host.path()).contains(&format!("trigger --settle --name-match={name}"));
+            let applied = set_up(host.path()).contains(&format!("udevadm trigger --settle --name-match={name}"));
             let rule = current(&host.path().join(RULE)).unwrap().unwrap_or_default();
             let written = rule.ends_with(&format!("\nKERNEL==\"{name}\", GROUP=\"video\", MODE=\"0660\"\n"));
             assert_eq!((written, applied), (is_needed, is_needed), "{name} {mode:o} {is_video}");
