@@ -79,6 +79,7 @@
 //! }
 //! ```
 
+pub mod address;
 pub mod bounded;
 pub mod child;
 pub mod clock;

@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, bounded};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use crate::model::Outcome;
 use crate::model::utc;
@@ -240,10 +241,9 @@ fn create_folder(folder: &Path) -> io::Result<()> {
 /// two digits.
 #[must_use]
 pub fn file_name(target: &str) -> String {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_".contains(&byte);
-    let encoded = |byte: u8| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") };
+    const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
     // No target may have the folder of all.
-    if target.is_empty() { "%".to_owned() } else { target.bytes().map(encoded).collect() }
+    if target.is_empty() { "%".to_owned() } else { utf8_percent_encode(target, ENCODED).to_string() }
 }
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr};
 
+use gjallarhorn_service::address;
 use gjallarhorn_service::config::Span;
 use serde::{Deserialize, Deserializer};
 
@@ -160,14 +161,8 @@ impl TryFrom<String> for Website {
 
 /// The host and the port of `HOST`, `HOST:PORT`, `[IPV6]` or `[IPV6]:PORT`.
 fn host_and_port(text: &str, usual: u16) -> Option<(String, u16)> {
-    let (host, port) = match text.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-        Some((host, "")) => (host, usual),
-        Some((host, port)) => (host, port.strip_prefix(':')?.parse().ok()?),
-        None => match text.split_once(':') {
-            Some((host, port)) => (host, port.parse().ok()?),
-            None => (text, usual),
-        },
-    };
+    let (host, port) = address::host_and_port(text)?;
+    let port = port.unwrap_or(usual);
     let is_host = host.parse::<IpAddr>().is_ok() || Name::try_from(host.to_owned()).is_ok();
     (is_host && port != 0).then(|| (host.to_owned(), port))
 }

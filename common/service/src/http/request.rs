@@ -6,6 +6,8 @@ use hyper::body::Bytes;
 use hyper::header::{HeaderMap, HeaderName, HeaderValue};
 use hyper::{Method, Uri};
 
+use crate::address::decoded;
+
 /// The head of a request, which a guard checks before the body is read.
 #[derive(Clone, Debug)]
 pub struct Head {
@@ -55,23 +57,6 @@ pub struct Request {
     pub body: Bytes,
 }
 
-/// Decodes percent-encoding, and `+` as a space. A `%` without two hexadecimal digits after it is kept.
-fn decoded(text: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((first, after)) = rest.split_first() {
-        let escaped = after.first_chunk::<2>().filter(|_| *first == b'%').and_then(|pair| hexadecimal(*pair));
-        bytes.push(escaped.unwrap_or(if *first == b'+' { b' ' } else { *first }));
-        rest = if escaped.is_some() { &after[2..] } else { after };
-    }
-    String::from_utf8(bytes).ok()
-}
-
-fn hexadecimal([high, low]: [u8; 2]) -> Option<u8> {
-    let digit = |byte: u8| char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok());
-    Some(digit(high)? * 16 + digit(low)?)
-}
-
 /// An HTTP response, held in memory. The server adds the length, the date and security headers for browsers.
 #[derive(Clone, Debug)]
 pub struct Answer {
@@ -115,24 +100,5 @@ impl Answer {
     pub fn with(mut self, name: HeaderName, value: HeaderValue) -> Answer {
         self.headers.push((name, value));
         self
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn query_values_are_decoded() {
-        for (text, plain) in [
-            ("pi-2", "pi-2"),
-            ("10.0.0.2%3A19001", "10.0.0.2:19001"),
-            ("a+b%20c", "a b c"),
-            ("%", "%"),
-            ("%zz%4", "%zz%4"),
-        ] {
-            assert_eq!(decoded(text).as_deref(), Some(plain));
-        }
-        assert_eq!(decoded("%ff"), None);
     }
 }

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use gjallarhorn_service::address::host_of;
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
@@ -15,7 +16,7 @@ use serde::de::DeserializeOwned;
 
 use super::store::Access;
 use super::store::http::{Http, REDIRECT};
-use super::store::place::{host_of, storage_at};
+use super::store::place::storage_at;
 use super::{Open, Paths, Source};
 use crate::model::{Backup, Content, Reading, Storage};
 use crate::parse::kopia::{Repository, Sources, Status};
@@ -101,13 +102,15 @@ impl Kopia {
     }
 
     fn storage(&self, status: &Status) -> Storage {
-        let host = host_of(&self.url);
+        let host = host_of(&self.url).unwrap_or_default();
         let is_here = host == "localhost" || host.parse().is_ok_and(|address: IpAddr| address.is_loopback());
         match status.repository() {
             Repository::Folder(Some(path)) if is_here => Storage::Folder(path.to_owned()),
             Repository::Folder(_) => Storage::Server(host),
             // The loopback address of the kopia server is not that of this machine.
-            Repository::Server(address) if ["localhost", "127.0.0.1", "::1"].contains(&host_of(address).as_str()) => {
+            Repository::Server(address)
+                if matches!(host_of(address).as_deref(), Some("localhost" | "127.0.0.1" | "::1")) =>
+            {
                 Storage::Server(host)
             }
             Repository::Server(address) => storage_at(address),

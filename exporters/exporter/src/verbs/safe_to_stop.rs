@@ -8,6 +8,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use gjallarhorn_service::address::encoded;
 use gjallarhorn_service::http::{Head, HeaderMap, Method};
 use gjallarhorn_service::roles::Roles;
 use gjallarhorn_service::text::span;
@@ -144,12 +145,6 @@ fn cannot(why: &str) -> Reply {
 fn head(path: &str) -> anyhow::Result<Head> {
     let uri = path.parse().context("ask about such a name")?;
     Ok(Head { method: Method::GET, uri, headers: HeaderMap::new(), peer: SocketAddr::from(([127, 0, 0, 1], 0)) })
-}
-
-/// Percent-encodes everything except letters, digits, `-`, `.` and `_`.
-fn encoded(text: &str) -> String {
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
-    text.bytes().map(|byte| if plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") }).collect()
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use gjallarhorn_client::{Method, Probed, Request, probe};
 use gjallarhorn_service::{Failure, Timestamp, runtime};
+use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use rustls::client::verify_server_name;
 use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::server::ParsedCertificate;
@@ -16,6 +17,8 @@ use crate::parse::website::{expiry, is_good};
 
 /// How long a website may take.
 const TIMEOUT: Duration = Duration::from_secs(10);
+/// What browsers encode in a path besides what a configuration may not have.
+const ENCODED: &AsciiSet = &CONTROLS.add(b'"').add(b'<').add(b'>').add(b'`');
 
 /// What a website answers.
 #[derive(Debug)]
@@ -62,10 +65,7 @@ pub fn ask(website: &Website, _tls: &Tls) -> Answer {
 
 fn get(Website { tls, host, port, path }: &Website) -> io::Result<Probed> {
     let host = if host.contains(':') { format!("[{host}]") } else { host.clone() };
-    // Browsers encode these too.
-    let path = ['"', '<', '>', '`']
-        .iter()
-        .fold(path.clone(), |path, one| path.replace(*one, &format!("%{:02X}", u32::from(*one))));
+    let path = utf8_percent_encode(path, ENCODED);
     let url = format!("{}://{host}:{port}{path}", if *tls { "https" } else { "http" });
     let asked = async {
         probe(Request::new(Method::GET, &url)?.header("accept", "*/*")?.header("connection", "close")?, TIMEOUT).await

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use gjallarhorn_client::{Client, ErrorKind, Method, Request, Response};
+use gjallarhorn_service::address::encoded;
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::{Failure, FailureKind, runtime};
 use serde::de::DeserializeOwned;
@@ -131,12 +132,12 @@ impl Api {
 impl Resource {
     fn path(&self, Selection { namespace, selector }: Selection<'_>, next: &str) -> String {
         let Resource { group, version, name, .. } = self;
-        let namespace = namespace.map_or_else(String::new, |name| format!("/namespaces/{}", escaped(name)));
+        let namespace = namespace.map_or_else(String::new, |name| format!("/namespaces/{}", encoded(name)));
         let api = if group.is_empty() { "/api".to_owned() } else { format!("/apis/{group}") };
         let mut path = format!("{api}/{version}{namespace}/{name}?limit={PAGE}");
         for (key, value) in [("labelSelector", selector), ("continue", next)] {
             if !value.is_empty() {
-                path += &format!("&{key}={}", escaped(value));
+                path += &format!("&{key}={}", encoded(value));
             }
         }
         path
@@ -172,15 +173,6 @@ impl Resource {
         let message = refusal(&response.body).map_or_else(String::new, |message| format!("{message}: "));
         self.failed(kind, message + &advice)
     }
-}
-
-/// For a path or a query: everything but letters, digits and `-._` as `%XX`.
-fn escaped(text: &str) -> String {
-    let escape = |byte: u8| match byte {
-        b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'.' | b'_' => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    text.bytes().map(escape).collect()
 }
 
 fn kind(error: ErrorKind) -> FailureKind {

@@ -104,16 +104,3 @@ fn advice(error: &Error) -> String {
 /// The message for a redirect. It is not followed, because the request has credentials.
 pub(crate) const REDIRECT: &str =
     "the server redirects to another address; configure that address, often https:// instead of http://";
-
-/// Percent-encodes everything but letters, digits, `-._~` and the bytes in `allowed`.
-pub(crate) fn encode(text: &str, allowed: &[u8]) -> String {
-    let mut out = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~".contains(&byte) || allowed.contains(&byte) {
-            out.push(char::from(byte));
-        } else {
-            out += &format!("%{byte:02X}");
-        }
-    }
-    out
-}

@@ -1,5 +1,7 @@
 //! What the address of a server says about where backups are stored.
 
+use gjallarhorn_service::address::host_of;
+
 use crate::model::Storage;
 
 /// Domains of companies that rent out storage.
@@ -22,18 +24,9 @@ const PROVIDERS: [&str; 16] = [
     "your-storagebox.de",
 ];
 
-/// The host in `[scheme://][user@]host[:port][/path]`, in lower case.
-pub(crate) fn host_of(address: &str) -> String {
-    let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
-    let authority = rest.split('/').next().unwrap_or_default();
-    let host = authority.rsplit('@').next().unwrap_or_default();
-    let host = host.strip_prefix('[').map_or_else(|| host.split(':').next(), |rest| rest.split(']').next());
-    host.unwrap_or_default().to_ascii_lowercase()
-}
-
 /// Where the backups on the server with this address are.
 pub(crate) fn storage_at(address: &str) -> Storage {
-    let host = host_of(address);
+    let host = host_of(address).unwrap_or_default();
     let is_in = |domain: &&str| host.strip_suffix(domain).is_some_and(|rest| rest.is_empty() || rest.ends_with('.'));
     match host.as_str() {
         "" => Storage::Unknown,

@@ -3,12 +3,13 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_client::Response;
+use gjallarhorn_service::address::encoded_path;
 use gjallarhorn_service::{Failure, FailureKind};
 use serde::Deserialize;
 
 use super::access::Access;
 use super::address::RestAddress;
-use super::http::{Http, REDIRECT, encode};
+use super::http::{Http, REDIRECT};
 use super::{Entry, Store, within};
 
 /// Version 2 of the list format has names and sizes. There is no format with times.
@@ -37,7 +38,7 @@ impl Rest {
     }
 
     fn request(&mut self, doing: &'static str, path: &str) -> Result<Response, Failure> {
-        let url = format!("{}{}", self.address.url, encode(path, b"/"));
+        let url = format!("{}{}", self.address.url, encoded_path(path));
         let failed = |kind| Failure::new(kind, doing, format!("rest:{url}"));
         let mut headers = vec![("accept", LIST)];
         let authorization = self.authorization()?;

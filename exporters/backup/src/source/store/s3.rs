@@ -5,12 +5,13 @@
 use std::time::UNIX_EPOCH;
 
 use gjallarhorn_client::Response;
+use gjallarhorn_service::address::{encoded, encoded_path};
 use gjallarhorn_service::secret::Secret;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use super::access::{Access, Credentials};
 use super::address::S3Address;
-use super::http::{Http, encode};
+use super::http::Http;
 use super::{Entry, Store, within};
 use crate::parse::s3::{self as parse, Page};
 
@@ -87,7 +88,7 @@ impl S3 {
             ("start-after", selection.start_after),
         ];
         let given = parameters.iter().filter(|(_, value)| !value.is_empty());
-        let query: Vec<String> = given.map(|(name, value)| format!("{name}={}", encode(value, b""))).collect();
+        let query: Vec<String> = given.map(|(name, value)| format!("{name}={}", encoded(value))).collect();
         let what = self.location(selection.prefix);
         let response = self.request("list", &what, "", &query.join("&"))?;
         let page = parse::page(std::str::from_utf8(&response.body).unwrap_or_default());
@@ -100,7 +101,7 @@ impl S3 {
         let default = credentials.as_ref().and_then(|credentials| credentials.find("AWS_DEFAULT_REGION"));
         let default = default.as_ref().map(Secret::reveal).filter(|region| parse::is_identifier(region));
         let (server, region) = self.address.endpoint(self.access.region.as_deref(), default);
-        let path = format!("/{}/{}", encode(&self.address.bucket, b""), encode(key, b"/"));
+        let path = format!("/{}/{}", encoded(&self.address.bucket), encoded_path(key));
         let host = server.split_once("://").map_or("", |(_, host)| host);
         let now = jiff::Timestamp::try_from(UNIX_EPOCH + Timestamp::now().unix).unwrap_or_default();
         let get = GetRequest { host, path: &path, query, region: &region };

@@ -1,8 +1,9 @@
 //! The URL of a member.
 
 use std::fmt;
-use std::net::{IpAddr, Ipv6Addr};
+use std::net::IpAddr;
 
+use gjallarhorn_service::address::host_and_port;
 use serde::{Deserialize, Serialize};
 
 /// A URL with nothing but scheme, host and port.
@@ -22,13 +23,8 @@ impl Endpoint {
     #[must_use]
     pub fn parse(url: &str) -> Option<Endpoint> {
         let (scheme, address) = url.split_once("://").filter(|(scheme, _)| ["http", "https"].contains(scheme))?;
-        let (host, port) = address.strip_suffix('/').unwrap_or(address).rsplit_once(':')?;
-        let is_in_name = |byte: u8| byte.is_ascii_alphanumeric() || b"-._".contains(&byte);
-        let host = match host.strip_prefix('[') {
-            Some(rest) => rest.strip_suffix(']').filter(|host| host.parse::<Ipv6Addr>().is_ok())?,
-            None => Some(host).filter(|host| !host.is_empty() && host.bytes().all(is_in_name))?,
-        };
-        Some(Endpoint { has_tls: scheme == "https", host: host.to_owned(), port: port.parse().ok()? })
+        let (host, port) = host_and_port(address.strip_suffix('/').unwrap_or(address))?;
+        Some(Endpoint { has_tls: scheme == "https", host: host.to_owned(), port: port? })
     }
 
     /// `host:port`.

@@ -1,5 +1,6 @@
 //! A BackupStorageLocation: whether Velero can use it, and where it is.
 
+use gjallarhorn_service::address::host_of;
 use serde::Deserialize;
 
 use super::super::Metadata;
@@ -65,10 +66,7 @@ pub(super) fn storage(locations: &[Location], name: &str) -> Storage {
     }
 }
 
-/// The host of a URL, without user, password and port.
+/// The host of a URL. What is before its last `@` may be a password, even with a `/` in it.
 fn host(url: &str) -> Option<String> {
-    let authority = url.split_once("://")?.1.rsplit('@').next()?.split(['/', '?', '#']).next()?;
-    let host =
-        authority.strip_prefix('[').map_or_else(|| authority.split(':').next(), |rest| rest.split(']').next())?;
-    (!host.is_empty()).then(|| host.to_ascii_lowercase())
+    host_of(url.split_once("://")?.1.rsplit('@').next()?)
 }
