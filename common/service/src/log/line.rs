@@ -116,26 +116,7 @@ fn reorders_text(letter: char) -> bool {
 
 /// RFC 3339 in UTC, to the millisecond.
 fn rfc3339(unix: Duration) -> String {
-    let seconds = unix.as_secs();
-    let (year, month, day) = civil(seconds / 86_400);
-    let (hour, minute, second) = (seconds / 3600 % 24, seconds / 60 % 60, seconds % 60);
-    format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}.{:03}Z", unix.subsec_millis())
-}
-
-/// Year, month and day in the Gregorian calendar for a number of days since 1970. The calculation uses years that begin in
-/// March, so that the leap day is the last day of the year.
-fn civil(days: u64) -> (u64, u64, u64) {
-    const DAYS_OF_400_YEARS: u64 = 146_097;
-    // Days from 0000-03-01 to 1970-01-01.
-    let days = days + 719_468;
-    let (era, day_of_era) = (days / DAYS_OF_400_YEARS, days % DAYS_OF_400_YEARS);
-    let year_of_era =
-        (day_of_era - day_of_era / 1460 + day_of_era / 36_524 - day_of_era / (DAYS_OF_400_YEARS - 1)) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let march_month = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * march_month + 2) / 5 + 1;
-    let month = if march_month < 10 { march_month + 3 } else { march_month - 9 };
-    (era * 400 + year_of_era + u64::from(month <= 2), month, day)
+    format!("{:.3}", jiff::Timestamp::UNIX_EPOCH.checked_add(unix).unwrap_or(jiff::Timestamp::MAX))
 }
 
 #[cfg(test)]
@@ -146,6 +127,7 @@ mod tests {
     fn times_are_written_as_rfc_3339() {
         assert_eq!(rfc3339(Duration::ZERO), "1970-01-01T00:00:00.000Z");
         assert_eq!(rfc3339(Duration::from_millis(951_782_400_123)), "2000-02-29T00:00:00.123Z");
+        assert_eq!(rfc3339(Duration::from_nanos(59_999_999_999)), "1970-01-01T00:00:59.999Z");
         assert_eq!(rfc3339(Duration::from_secs(1_795_506_039)), "2026-11-24T07:40:39.000Z");
         assert_eq!(rfc3339(Duration::from_secs(4_107_542_399)), "2100-02-28T23:59:59.000Z");
         assert_eq!(rfc3339(Duration::from_secs(4_107_542_400)), "2100-03-01T00:00:00.000Z");
