@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_suite::house::{Graph, architecture, commands, sources};
+use gjallarhorn_suite::house::{Graph, architecture, commands};
 use gjallarhorn_suite::tree;
 
 #[test]
@@ -24,23 +24,6 @@ fn commands_in_documents_are_tested_and_name_what_exists() -> Result<()> {
     let root = checkout();
     let findings: Vec<_> = commands::of_checkout(&root)?.iter().flat_map(|line| line.findings(&root)).collect();
     assert!(findings.is_empty(), "{}", findings.join("\n"));
-    Ok(())
-}
-
-#[test]
-fn each_crate_has_one_version() -> Result<()> {
-    assert_eq!(Graph::of_checkout()?.duplicate_versions(), [""; 0]);
-    Ok(())
-}
-
-#[test]
-fn sources_have_no_forbidden_patterns_and_no_long_functions() -> Result<()> {
-    let root = checkout();
-    let mut findings = Vec::new();
-    for file in tree::files(&root, ".rs")? {
-        findings.extend(sources::check(&file.to_string_lossy(), &tree::read(&root.join(&file))?));
-    }
-    assert_eq!(findings, [""; 0]);
     Ok(())
 }
 

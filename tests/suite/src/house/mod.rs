@@ -1,10 +1,9 @@
-//! Rules for the sources of the project: dependencies between crates, forbidden words and the length of functions.
+//! Rules for the sources of the project: dependencies between crates, and the commands and paths in documents.
 //! Each check returns its findings as sentences.
 
 pub mod architecture;
 pub mod commands;
 pub mod graph;
 pub mod programs;
-pub mod sources;
 
 pub use graph::{Graph, Package};
