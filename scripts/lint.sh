@@ -6,7 +6,7 @@ scripts/setup.sh conda build lint
 tool() { tests/rig/peers/conda.sh "$@"; }
 cargo fmt --all --check
 cargo clippy --locked --workspace --all-targets -- -D warnings
-tool cargo-deny --locked check licenses sources
+tool cargo-deny --locked check licenses sources bans
 tool ruff check
 tool ruff format --check
 tool ruff check --show-files | grep '\.py$' | grep -vE '/(test_[^/]*|[^/]*_test|conftest)\.py$' |
