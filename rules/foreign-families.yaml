@@ -21,7 +21,7 @@ families:
   - name: probe_success
     from: blackbox_exporter
     version: 0.23.0
-    # The label `layer` is set in the scrape configuration (exporters/house/README.md).
+    # The label `layer` is set in the scrape configuration (docs/house.md).
     labels: {job: any, instance: any, layer: [gateway, internet, dns, web]}
   - name: probe_ssl_earliest_cert_expiry
     from: blackbox_exporter

@@ -150,7 +150,7 @@ inhibit_rules:
   - source_matchers: [alertname="BackupVerifyFailed"]
     target_matchers: [alertname="BackupVerifyOverdue"]
     equal: [instance, target, item]
-  # A power cut stops the router too. These alerts are about the house and name no host.
+  # A power cut stops the gateway too. These alerts are about the house and name no host.
   - source_matchers: [alertname=~"MainsLost|UpsBatteryLow"]
     target_matchers: [alertname=~"GatewayDown|InternetDown|DnsDown|WebsiteDown"]
     equal: [instance]

@@ -203,7 +203,7 @@ rows:
     panels:
       - kind: stat
         title: Internet
-        about: The router, the internet, and names. A layer works if one of its targets answers.
+        about: The gateway, the internet, and names. A layer works if one of its targets answers.
         size: [12, 3]
         words: {0: "down red", 1: "works green"}
         role: house

@@ -205,7 +205,7 @@ rows:
         ask: [{expr: "quorum_store_free_bytes{@}", legend: "{{cluster}} {{instance}}"}]
       - kind: table
         title: Stores
-        about: What lies on the disk of each node.
+        about: What is stored on the disk of each node.
         size: [24, 7]
         by: [cluster, instance]
         known: "quorum_store_bytes{@}"

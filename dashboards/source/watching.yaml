@@ -110,11 +110,11 @@ rows:
             legend: "{{instance}} {{role}}"
       - kind: lines
         title: Hangs for
-        about: How long a call into the kernel has not come back.
+        about: How long a call into the kernel has not returned.
         unit: s
         ask: [{expr: "gjallarhorn_source_blocked_seconds{@}", legend: "{{instance}} {{role}} {{source}}"}]
       - kind: lines
-        title: Not told
+        title: Left out
         about: Samples that were left out, and things in a layout that this version does not know. Both should be 0.
         ask:
           - {expr: "gjallarhorn_series_dropped{@}", legend: "{{instance}} {{role}} dropped"}

@@ -141,7 +141,7 @@ tests:
               description: The UPS has tested its battery and asks for a new one.
               runbook_url: /runbooks/UpsBatteryOld
 
-  # The router dies, then only the line, then only DNS, then only a website. Each time everything above it fails too.
+  # The gateway dies, then only the line, then only DNS, then only a website. Each time everything above it fails too.
   - name: one cause gives one alert
     interval: 1m
     input_series:
@@ -171,11 +171,11 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               evidence: "fault 600 600 GatewayDown/warning/\ninterval 30"
-              summary: "home: the router does not answer, nothing gets in or out. Restart it"
-              over: "home: router alert cleared"
+              summary: "home: the gateway does not answer, nothing gets in or out. Restart it"
+              over: "home: gateway alert cleared"
               action: >-
-                Look at the router's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
-              description: Neither the router nor anything outside of the house answers.
+                Look at the gateway's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
+              description: Neither the gateway nor anything outside of the house answers.
               runbook_url: /runbooks/GatewayDown
       - alertname: InternetDown
         eval_time: 30m
@@ -196,7 +196,7 @@ tests:
           - exp_labels: {severity: warning}
             exp_annotations:
               evidence: "fault 3000 3000 DnsDown/warning/\ninterval 30"
-              summary: "home: names are not resolved, the internet itself works. Restart the DNS server (router, Pi-hole)"
+              summary: "home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)"
               over: "home: DNS alert cleared"
               action: >-
                 Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.
@@ -222,7 +222,7 @@ tests:
       - {alertname: DnsDown, eval_time: 30m, exp_alerts: []}
       - {alertname: WebsiteDown, eval_time: 50m, exp_alerts: []}
 
-  - name: a router that ignores pings is fine, and blackbox_exporter counts too
+  - name: a gateway that ignores pings is fine, and blackbox_exporter counts too
     interval: 1m
     input_series:
       - {series: 'house_probe_success{job="e",instance="odin",layer="gateway",target="192.168.1.1"}', values: 0x60}

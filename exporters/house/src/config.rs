@@ -32,7 +32,7 @@ impl Default for Config {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Network {
-    /// The router. The default is the one in the host's routes.
+    /// The gateway. The default is the one in the host's routes.
     pub gateway: Option<IpAddr>,
     /// Addresses outside of the house, of different companies.
     pub internet: Vec<IpAddr>,

@@ -24,7 +24,7 @@ pub fn section(config: &Config, root: &Path) -> String {
         let internet = listed(internet.iter().map(String::as_str));
         let _ = writeln!(
             lines,
-            "  # Probes the router ({gateway}), the internet ({internet}) and the DNS servers of this host."
+            "  # Probes the gateway ({gateway}), the internet ({internet}) and the DNS servers of this host."
         );
         lines.push_str("  network: {}\n");
     }

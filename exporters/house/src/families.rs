@@ -25,7 +25,7 @@ families! {
     /// Load of the UPS. 1 is the most that it can supply.
     pub UPS_LOAD = gauge "house_ups_load_ratio" Ratio [ups];
 
-    /// Whether the target answers (1) or not (0): the router (`gateway`), an address outside (`internet`), a DNS server (`dns`)
+    /// Whether the target answers (1) or not (0): the gateway (`gateway`), an address outside (`internet`), a DNS server (`dns`)
     /// or a website (`web`).
     pub PROBE_SUCCESS = gauge "house_probe_success" None [layer: Layer::WORDS, target];
     /// How long the answer took. No sample if there was none.

@@ -5,7 +5,7 @@ use gjallarhorn_metrics::label_values;
 label_values! {
     /// What a probe reaches. Each one needs those before it.
     pub enum Layer {
-        /// The router of the house.
+        /// The gateway of the house.
         Gateway = "gateway",
         /// An address outside of the house.
         Internet = "internet",

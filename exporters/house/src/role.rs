@@ -51,9 +51,9 @@ pub(crate) struct Readings {
     pub(crate) upses: BTreeMap<String, (Timestamp, Ups)>,
     pub(crate) network: Option<(Timestamp, Vec<Probe>)>,
     pub(crate) websites: Option<(Timestamp, Vec<Probe>)>,
-    /// The last router in the routes of the host. When its cable is unplugged, the route is gone too.
+    /// The last gateway in the routes of the host. When its cable is unplugged, the route is gone too.
     gateway: Option<IpAddr>,
-    /// Whether that router has answered since the start.
+    /// Whether that gateway has answered since the start.
     has_answered: bool,
 }
 
@@ -87,7 +87,7 @@ impl House {
         Ok(())
     }
 
-    /// Probes the router, addresses outside and the DNS servers.
+    /// Probes the gateway, addresses outside and the DNS servers.
     pub(crate) fn probe_network(&self, network: &Network, now: Timestamp) -> Result<(), Failure> {
         let gateway = self.gateway(network);
         let dns = if network.dns.is_empty() { network::resolvers(&self.root) } else { Ok(network.dns.clone()) };
@@ -107,7 +107,7 @@ impl House {
         silent.map_or(Ok(()), Err)
     }
 
-    /// The router: the configured one, else the one in the routes, else the last one there.
+    /// The gateway: the configured one, else the one in the routes, else the last one there.
     fn gateway(&self, network: &Network) -> Result<IpAddr, Failure> {
         let found = match network.gateway {
             Some(address) => Some(address),
@@ -120,12 +120,12 @@ impl House {
         readings.gateway.ok_or_else(|| Failure::new(FailureKind::Absent, "find", "the default route of this host"))
     }
 
-    /// The failure if the router cannot be pinged, and has never accepted or refused a connection: it may ignore them.
+    /// The failure if the gateway cannot be pinged, and has never accepted or refused a connection: it may ignore them.
     fn never_answered(&self, probes: &[Probe]) -> Option<Failure> {
         let gateway = probes.iter().find(|probe| probe.layer == Layer::Gateway)?;
         let mut readings = lock(&self.readings);
         readings.has_answered |= gateway.outcome.is_ok();
-        let why = "this user may not ping, and the router ignores other connections. To allow it: \
+        let why = "this user may not ping, and the gateway ignores other connections. To allow it: \
                    `echo net.ipv4.ping_group_range=0 2147483647 | sudo tee /etc/sysctl.d/ping.conf && sudo sysctl --system`";
         let is_unknown = gateway.how == "TCP" && !readings.has_answered;
         is_unknown.then(|| Failure::new(FailureKind::Denied, "ping", &gateway.target).because(why))

@@ -166,7 +166,7 @@ groups:
           runbook_url: /runbooks/UpsSilent
 
       - alert: GatewayDown
-        # Some routers ignore pings. As long as something outside answers, the router works.
+        # Some gateways ignore pings. As long as something outside answers, the gateway works.
         for: 3m
         expr: |-
           ${gateway} == 0
@@ -178,13 +178,13 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            home: the router does not answer, nothing gets in or out. Restart it
+            home: the gateway does not answer, nothing gets in or out. Restart it
           over: >-
-            home: router alert cleared
+            home: gateway alert cleared
           action: >-
-            Look at the router's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
+            Look at the gateway's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
           description: >-
-            Neither the router nor anything outside of the house answers.
+            Neither the gateway nor anything outside of the house answers.
           runbook_url: /runbooks/GatewayDown
 
       - alert: InternetDown
@@ -222,7 +222,7 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            home: names are not resolved, the internet itself works. Restart the DNS server (router, Pi-hole)
+            home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)
           over: >-
             home: DNS alert cleared
           action: >-

@@ -6,7 +6,7 @@
 # - A role that was never seen on a host is not missed (`gjallarhorn_role_expected` is 0 there).
 # - Alerts that start with Router cannot rely on the router: deploy/alertmanager/alertmanager.yml also sends them by
 #   Alertmanager's own mail. That mail does not depend on the severity, so only a dead router is critical.
-# - Jobs are found by `gjallarhorn-exporter` and `gjallarhorn-router` in their name (rules/README.md).
+# - Jobs are found by `gjallarhorn-exporter` and `gjallarhorn-router` in their name (docs/rules.md).
 # - Two rules with one name are one alert with two severities. The second leaves out what the first one covers. `&exporter_down`
 #   and `*exporter_down` give both the same texts.
 groups:

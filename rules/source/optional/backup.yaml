@@ -1,4 +1,4 @@
-# More about backups: what makes the next one fail, and whether the stored ones can be restored. Opt-in: rules/README.md says how
+# More about backups: what makes the next one fail, and whether the stored ones can be restored. Opt-in: docs/rules.md says how
 # to enable them. The comment above each rule says who needs it.
 groups:
   - name: gjallarhorn-backup-optional

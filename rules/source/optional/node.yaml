@@ -1,4 +1,4 @@
-# Early warnings about the settings of a host. Opt-in: rules/README.md says how to enable them. The comment above each rule
+# Early warnings about the settings of a host. Opt-in: docs/rules.md says how to enable them. The comment above each rule
 # says who needs it.
 groups:
   - name: gjallarhorn-node-optional

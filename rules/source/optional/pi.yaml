@@ -1,4 +1,4 @@
-# More about Raspberry Pis, and earlier. Opt-in: rules/README.md says how to enable them. The comment above each rule
+# More about Raspberry Pis, and earlier. Opt-in: docs/rules.md says how to enable them. The comment above each rule
 # says who needs it.
 groups:
   - name: gjallarhorn-pi-optional

@@ -1,4 +1,4 @@
-# More about the cluster: for more than three nodes, and for problems that are not urgent yet. Opt-in: rules/README.md says how
+# More about the cluster: for more than three nodes, and for problems that are not urgent yet. Opt-in: docs/rules.md says how
 # to enable them. The comment above each rule says who needs it.
 groups:
   - name: gjallarhorn-quorum-optional

@@ -24,7 +24,7 @@ const FOUND: &str = "\
 ";
 const NOTHING: &str = "\
 # No backups were found on this machine that are not watched yet. Backups that other machines make, and copies on a NAS, have to be
-# named by hand: exporters/backup/README.md in the sources
+# named by hand: docs/backup/targets.md in the manual (/usr/share/doc/gjallarhorn-exporter)
 ";
 
 /// A target that would watch a backup.

@@ -16,7 +16,7 @@ pub(crate) fn add(file: &ConfigFile<'_, Config>, setup: &mut Setup<'_>) -> Resul
         return Ok(None);
     }
     if !setup.may_ask {
-        setup.print("\nThese backups are not watched yet. Which of them must exist, only you know. To watch one, ")?;
+        setup.print("\nThese backups are not watched yet. Only you know which of them must exist. To watch one, ")?;
         setup.print(&paste(&found, file.path))?;
         return Ok(None);
     }

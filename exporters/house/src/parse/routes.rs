@@ -3,10 +3,10 @@
 
 use std::net::Ipv4Addr;
 
-/// `RTF_GATEWAY` of the kernel: the route leads to a router.
+/// `RTF_GATEWAY` of the kernel: the route leads to a gateway.
 const TO_GATEWAY: u16 = 2;
 
-/// The router of the default route with the lowest metric.
+/// The gateway of the default route with the lowest metric.
 #[must_use]
 pub fn gateway(text: &str) -> Option<Ipv4Addr> {
     let gateways = text.lines().skip(1).filter_map(|line| {

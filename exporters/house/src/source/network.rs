@@ -1,4 +1,4 @@
-//! Probes the way to the internet: the router, addresses outside, and DNS servers.
+//! Probes the way to the internet: the gateway, addresses outside, and DNS servers.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -20,9 +20,9 @@ use crate::parse::{resolvers, routes};
 pub const AT_ONCE: usize = 8;
 /// How long an answer may take.
 const TIMEOUT: Duration = Duration::from_secs(3);
-/// Ports that routers use, if they cannot be pinged.
+/// Ports that gateways use, if they cannot be pinged.
 const ROUTER_PORTS: &[u16] = &[53, 80, 443];
-/// Routers without a connection answer for others on the ports 53 and 80, to say so.
+/// Gateways without a connection answer for others on the ports 53 and 80, to say so.
 const INTERNET_PORTS: &[u16] = &[443];
 /// The largest file.
 const LIMIT_BYTES: usize = 1024 * 1024;
@@ -42,7 +42,7 @@ pub struct Probe {
     pub expiry: Option<u64>,
 }
 
-/// The router in the routes of the host.
+/// The gateway in the routes of the host.
 ///
 /// # Errors
 /// The routes cannot be read.

@@ -1,4 +1,4 @@
-//! A host, its router and the internet, each in a network namespace of its own, with real DNS servers.
+//! A host, its gateway and the internet, each in a network namespace of its own, with real DNS servers.
 
 use std::net::IpAddr;
 use std::thread;
@@ -27,14 +27,14 @@ fn probes(home: &HomeNetwork) -> Result<Vec<Probe>> {
     probes.join().unwrap_or_else(|_| anyhow::bail!("a probe panicked"))
 }
 
-/// Waits until the router, both addresses outside and DNS answer like this.
+/// Waits until the gateway, both addresses outside and DNS answer like this.
 fn answers(home: &HomeNetwork, what: &str, expected: [bool; 4]) -> Result<()> {
     let answers = |probes: &Vec<Probe>| probes.iter().map(|probe| probe.outcome.is_ok()).eq(expected);
     until(what, DEFAULT_TIMEOUT, || probes(home).ok().filter(answers))?;
     Ok(())
 }
 
-/// What still answers when DNS, the line and the router fail, one after the other.
+/// What still answers when DNS, the line and the gateway fail, one after the other.
 fn each_failure_is_told_from_the_others(way: &str, groups: &str) -> Result<()> {
     let mut home = HomeNetwork::start()?;
     home.host.shell(&format!("echo '{groups}' >/proc/sys/net/ipv4/ping_group_range"))?;
@@ -47,7 +47,7 @@ fn each_failure_is_told_from_the_others(way: &str, groups: &str) -> Result<()> {
     home.stop(Part::Line)?;
     answers(&home, "the line is cut", [true, false, false, false])?;
     home.stop(Part::Router)?;
-    answers(&home, "the router is off", [false; 4])
+    answers(&home, "the gateway is off", [false; 4])
 }
 
 #[test]

@@ -49,7 +49,7 @@ fn advice(step: Step, disk: &Disk) -> String {
         Step::Reconnect => format!("reconnect {name}: too few disks are left to replace it"),
         Step::Replace => format!("replace {name}: {replace}"),
         Step::Online => format!("bring {name} online again"),
-        Step::Wait => format!("wait for the resilver that concerns {name}"),
+        Step::Wait => format!("wait for the resilver of {name}"),
         Step::Spared => format!("a spare has taken over from {name}; replace it: {replace}"),
     }
 }
