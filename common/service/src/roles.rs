@@ -20,6 +20,7 @@ use workers::Workers;
 
 mod background;
 mod item;
+mod rounds;
 mod workers;
 
 /// The initial capacity of a page. Growing it copies it, which is expensive with musl.

@@ -13,11 +13,11 @@ use gjallarhorn_service::roles::Roles;
 
 use crate::assembly::{self, Assembly};
 use crate::cli::Options;
+use crate::explanations::Explanations;
 use crate::paths::Paths;
 use crate::registry::{ROLES, Settings};
 use crate::seen_roles::SeenRoles;
 use crate::selection::{self, Candidate};
-use crate::verbs::explain::Explanations;
 
 /// The running roles, and what is needed to create others.
 pub(crate) struct RoleManager {

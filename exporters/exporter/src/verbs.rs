@@ -3,7 +3,7 @@
 mod check;
 pub(crate) mod child;
 mod discover;
-pub(crate) mod explain;
+mod explain;
 mod families;
 mod manual;
 mod once;

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::colours::{self, NO_DATA};
 use super::source::{Ask, Kind, Panel};
-use super::table;
+use super::table::{self, field_override};
 
 /// The least time between two points of a rate. Grafana makes `$__rate_interval` from it and from the scrape interval of the data
 /// source, which is 15 s unless somebody sets it. A rate needs two samples, also with one scrape in two minutes.
@@ -127,12 +127,6 @@ fn tile_override(ask: &Ask) -> Option<Value> {
     let steps = (!ask.steps.is_empty()).then(|| ("thresholds", colours::thresholds(&ask.steps)));
     let properties: Vec<_> = [unit, words, steps].into_iter().flatten().collect();
     (!properties.is_empty()).then(|| field_override(&ask.legend, properties))
-}
-
-/// Settings for the field with this name.
-pub(super) fn field_override(name: &str, properties: Vec<(&str, Value)>) -> Value {
-    let properties: Vec<Value> = properties.into_iter().map(|(id, value)| json!({"id": id, "value": value})).collect();
-    json!({"matcher": {"id": "byName", "options": name}, "properties": properties})
 }
 
 fn options(panel: &Panel) -> Value {

@@ -3,7 +3,6 @@
 use serde_json::{Map, Value, json};
 
 use super::colours::{self, NO_DATA};
-use super::panel::field_override;
 use super::source::{Column, Kind, Panel};
 
 /// The characters of a label that fit, unless its column says otherwise.
@@ -129,6 +128,12 @@ fn select_columns(panel: &Panel) -> [Value; 2] {
         json!({"id": "filterFieldsByName", "options": {"include": {"names": names}}}),
         json!({"id": "organize", "options": {"excludeByName": {}, "indexByName": order, "renameByName": headings}}),
     ]
+}
+
+/// Settings for the field with this name.
+pub(super) fn field_override(name: &str, properties: Vec<(&str, Value)>) -> Value {
+    let properties: Vec<Value> = properties.into_iter().map(|(id, value)| json!({"id": id, "value": value})).collect();
+    json!({"matcher": {"id": "byName", "options": name}, "properties": properties})
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};
 
-use super::background::{Ended, Rounds};
+use super::rounds::{Ended, Rounds};
 use super::workers::{Queue, Worker};
 use crate::health::SourceHandle;
 use crate::lock;

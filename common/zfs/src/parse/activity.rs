@@ -7,13 +7,10 @@ use std::time::Duration;
 
 use gjallarhorn_service::label_values;
 
-use super::nvlist::{List, Words};
+use super::nvlist::{HISTOGRAMS, List, Words};
 
 #[cfg(test)]
 mod tests;
-
-/// The histograms in `vdev_stats_ex` that are read: the time in the disk, for reads and for writes.
-pub(super) const HISTOGRAMS: [&str; 2] = ["vdev_disk_r_lat_histo", "vdev_disk_w_lat_histo"];
 
 /// `VDEV_L_HISTO_BUCKETS`.
 const BUCKETS: usize = 37;

@@ -19,6 +19,7 @@ pub mod listing;
 pub mod model;
 pub mod nvlist;
 pub mod properties;
+mod property_groups;
 pub mod redundancy;
 pub mod repair;
 pub mod reply;

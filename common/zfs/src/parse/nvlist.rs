@@ -20,6 +20,9 @@ pub(crate) mod encode;
 #[cfg(test)]
 mod tests;
 
+/// The histograms in `vdev_stats_ex` that are read: the time in the disk, for reads and for writes.
+pub(super) const HISTOGRAMS: [&str; 2] = ["vdev_disk_r_lat_histo", "vdev_disk_w_lat_histo"];
+
 /// Limits of the decoder. Beyond them the rest of the input is not read, which is reported as a [`Fault`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {

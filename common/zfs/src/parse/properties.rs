@@ -3,9 +3,9 @@
 //! The reply is a packed list with a list `{value, source}` for each property (`dsl_dataset_stats` in OpenZFS
 //! `module/zfs/dsl_dataset.c`, `dsl_prop_nvlist_add_uint64` in `module/zfs/dsl_prop.c`), the same from 0.8 on.
 
-use super::dataset::{Key, OpenEbs, Space};
 use super::model::{Pool, Writable};
 use super::nvlist::{self, Limits, Refusal, Value};
+use super::property_groups::{Key, OpenEbs, Space};
 
 /// What is known of a dataset or a snapshot. `None`: the kernel does not say it, or it does not apply.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

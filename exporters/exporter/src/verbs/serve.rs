@@ -9,9 +9,9 @@ use gjallarhorn_service::program::Program;
 use gjallarhorn_service::worker::Worker;
 use gjallarhorn_service::{Failure, FailureKind, lock, runtime};
 
-use super::explain::Explanations;
 use crate::assembly;
 use crate::cli::Options;
+use crate::explanations::Explanations;
 use crate::manager::RoleManager;
 use crate::paths::Paths;
 use crate::registry::{self, COMBINED_PORT, ROLES};

@@ -2,8 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::{Decoded, Fault, Limits, List, Value};
-use crate::parse::activity::HISTOGRAMS;
+use super::{Decoded, Fault, HISTOGRAMS, Limits, List, Value};
 use crate::parse::text;
 
 /// Size of the fixed part of a pair.
