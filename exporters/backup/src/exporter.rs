@@ -20,7 +20,7 @@ use crate::explain;
 pub use crate::families::TABLE;
 use crate::pings::Pings;
 use crate::role::{Backup, MOST_TARGETS, TARGETS};
-pub use crate::source::zfs::check::missing_originals;
+use crate::source::zfs::check;
 
 /// The deadline for a large repository on a slow line, or a folder with many files.
 const DEADLINE: Duration = Duration::from_secs(300);
@@ -84,6 +84,12 @@ impl Exporter for BackupExporter {
 }
 
 gjallarhorn_service::deprecated_role_names!(BackupExporter);
+
+/// For the verb `check`: a line for each target whose `replica-of` names a dataset that does not exist. Blocks.
+#[must_use]
+pub fn missing_originals(config: &Config, root: &Path) -> Vec<String> {
+    check::missing_originals(&config.targets, root)
+}
 
 impl Role for Backup {
     fn table(&self) -> &'static [&'static Definition] {

@@ -3,12 +3,23 @@
 //! Times of backups are shown as long as they are known: an old time is old on its face. What only holds at the moment of a
 //! reading (a running backup, free space, locks) disappears when the source cannot be read.
 
-use gjallarhorn_metrics::families;
+use gjallarhorn_metrics::{families, label_values};
 
 use crate::model::coverage::{DataType, Location, Reason, State};
 use crate::model::{Outcome, PartState, Place};
-use crate::observe::Class;
 use crate::source::{KINDS, Method};
+
+label_values! {
+    /// The series of an item by how much they are needed. Those of the last class are left out first.
+    pub enum Class {
+        /// What tells that a backup is overdue.
+        Deadlines = "deadlines",
+        /// What the other essential alerts read.
+        Alerts = "alerts",
+        /// The rest.
+        Details = "details",
+    }
+}
 
 families! {
     /// 1 for each target of the configuration: the kind of its source, how it is known when a backup was made (noted by the tool, or

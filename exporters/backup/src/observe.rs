@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use gjallarhorn_metrics::{Snapshot, SnapshotBuilder, label_values};
+use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 use jiff::Timestamp;
 
-use crate::families as family;
+use crate::families::{self as family, Class};
 use crate::model::{Assets, Ended, Needed, Outcome, Place, Record, Status, asset};
 use crate::source::Method;
 use crate::state::{ItemState, TargetState};
@@ -23,18 +23,6 @@ pub(crate) struct Shown<'a> {
 
 /// At most so many series of all targets together.
 pub(crate) const SERIES_LIMIT: usize = 30_000;
-
-label_values! {
-    /// The series of an item by how much they are needed. Those of the last class are left out first.
-    pub enum Class {
-        /// What tells that a backup is overdue.
-        Deadlines = "deadlines",
-        /// What the other essential alerts read.
-        Alerts = "alerts",
-        /// The rest.
-        Details = "details",
-    }
-}
 
 /// The number of items whose series did not fit, by target and [`Class`].
 pub(crate) type LeftOut = BTreeMap<(String, &'static str), usize>;

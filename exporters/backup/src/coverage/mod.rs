@@ -24,7 +24,6 @@ use crate::source::datasets::Lister;
 use crate::source::{Paths, claims};
 use crate::state::TargetState;
 
-mod config;
 mod data;
 mod disks;
 mod folders;
@@ -36,7 +35,7 @@ mod report;
 mod tests;
 mod verdict;
 
-pub use config::Config;
+pub use crate::config::coverage::Config;
 use data::Originals;
 use holdings::{Found, Holder};
 use machine::{FileSystems, Machine};

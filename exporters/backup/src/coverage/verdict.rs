@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::config::Config;
 use super::data::{Data, Originals};
 use super::holdings::Holder;
 use super::matching::{Index, Matches, names};
+use crate::config::coverage::Config;
 use crate::model::coverage::{DataType, Location, Reason, State};
 
 /// Data that is not seen, such as that of a pool which is not imported, is remembered for so many days.

@@ -7,7 +7,7 @@ use gjallarhorn_service::secret::{Environment, SecretFile, environment};
 use gjallarhorn_service::{Failure, FailureKind, lock};
 
 use super::jobs::Times;
-use super::section::{Proposal, scalar};
+use super::proposal::{Proposal, scalar};
 use super::{Shared, unread};
 use crate::parse::kubernetes::Metadata;
 use crate::parse::kubernetes::cronjobs::Work;

@@ -23,6 +23,7 @@ mod cluster;
 mod cron_line;
 mod folders;
 mod jobs;
+mod proposal;
 mod proposals;
 mod script;
 mod section;
@@ -31,7 +32,7 @@ mod tests;
 mod zfs;
 
 use jobs::Job;
-use section::Proposal;
+use proposal::Proposal;
 
 pub use section::NewTarget;
 

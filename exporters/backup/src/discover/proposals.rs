@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Findings;
 use super::jobs::{Job, Times};
-use super::section::{Proposal, clean, scalar};
+use super::proposal::{Proposal, clean, scalar};
 
 /// Names of folders that do not say what is backed up.
 const UNTELLING: &[&str] = &["backup", "backups", "repo", "restic"];

@@ -6,13 +6,12 @@ use std::fmt::Write as _;
 use gjallarhorn_service::config::{ConfigError, parse};
 
 use super::jobs::Times;
+use super::proposal::{Proposal, scalar};
 use super::{Findings, proposals};
 use crate::config::{Config, Target};
 
 /// So many messages about what could not be read are shown.
 const MOST_MESSAGES: usize = 10;
-/// Longer names do not fit on a phone.
-const LONGEST_NAME: usize = 40;
 
 const FOUND: &str = "\
 # Backups that were found on this machine and are not watched yet. Put them into the configuration file,
@@ -26,21 +25,6 @@ const NOTHING: &str = "\
 # No backups were found on this machine that are not watched yet. Backups that other machines make, and copies on a NAS, have to be
 # named by hand: docs/backup/targets.md in the manual (/usr/share/doc/gjallarhorn-exporter)
 ";
-
-/// A target that would watch a backup.
-#[derive(Clone, Debug)]
-pub(crate) struct Proposal {
-    /// Its name. It gets a number if another one has it.
-    pub(crate) name: String,
-    /// What it is, and what else there is to do, a line each. `{name}` stands for its name.
-    pub(crate) about: Vec<String>,
-    /// The kind of its source.
-    pub(crate) kind: &'static str,
-    /// The settings of its source, as YAML.
-    pub(crate) keys: Vec<(&'static str, String)>,
-    /// When it is made; `None` if the source itself says it.
-    pub(crate) times: Option<Times>,
-}
 
 /// A target that could be added to the configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,14 +96,6 @@ fn comment(text: &str, indent: &str, out: &mut String) {
     let _ = writeln!(out, "{before}{indent}# {}", text.replace(is_break, "?"));
 }
 
-/// A name of letters, digits, `-`, `_` and `.`.
-pub(super) fn clean(name: &str) -> String {
-    let is_good = |letter: char| letter.is_ascii_alphanumeric() || ['-', '_', '.'].contains(&letter);
-    let name: String =
-        name.chars().map(|letter| if is_good(letter) { letter } else { '-' }).take(LONGEST_NAME).collect();
-    if name.is_empty() { "backup".to_owned() } else { name }
-}
-
 impl Proposal {
     /// What the configuration makes of it.
     fn target(&self) -> Result<Target, ConfigError> {
@@ -161,13 +137,5 @@ impl Proposal {
             None => {}
         }
         lines
-    }
-}
-
-/// A text as YAML has it on one line.
-pub(super) fn scalar(text: &str) -> String {
-    match yaml_serde::to_string(text) {
-        Ok(yaml) if yaml.lines().count() == 1 => yaml.trim_end().to_owned(),
-        _ => serde_json::Value::from(text).to_string(),
     }
 }

@@ -8,7 +8,7 @@ use gjallarhorn_zfs::source::machine::Machine;
 use jiff::Timestamp;
 
 use super::jobs::Times;
-use super::section::{Proposal, clean, scalar};
+use super::proposal::{Proposal, clean, scalar};
 use super::{Shared, unread};
 use crate::model::utc;
 use crate::parse::snapshot_name::Series;

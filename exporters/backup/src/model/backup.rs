@@ -8,8 +8,19 @@ use gjallarhorn_service::FailureKind;
 use jiff::Timestamp;
 
 use super::content::Content;
-use super::part::Parts;
 use super::schedule::Schedule;
+
+/// The parts of one backup, by name.
+pub type Parts = BTreeMap<String, Part>;
+
+/// A part of a backup.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Part {
+    /// Bytes that a restore of it would write.
+    pub size: Option<u64>,
+    /// Whether [`super::Reading::originals`] has its name for as long as its original exists.
+    pub is_listed: bool,
+}
 
 label_values! {
     /// How a backup ended.

@@ -6,18 +6,7 @@ use gjallarhorn_metrics::label_values;
 use serde::{Deserialize, Serialize};
 
 use super::backup::Backup;
-
-/// The parts of one backup, by name.
-pub type Parts = BTreeMap<String, Part>;
-
-/// A part of a backup.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Part {
-    /// Bytes that a restore of it would write.
-    pub size: Option<u64>,
-    /// Whether [`super::Reading::originals`] has its name for as long as its original exists.
-    pub is_listed: bool,
-}
+pub use super::backup::{Part, Parts};
 
 label_values! {
     /// How a part is in the newest good backup.

@@ -1,8 +1,7 @@
 //! Which commands make backups, and the repository that a command of restic names.
 
-use std::path::Path;
-
 use super::shell::Variables;
+pub use super::wrapper::name;
 use super::wrapper::{Command, is_wrapper, wrapped};
 
 mod programs;
@@ -56,12 +55,6 @@ pub fn is_named_in(text: &str) -> bool {
     let is_of_name = |letter: char| letter.is_ascii_alphanumeric() || letter == '-' || letter == '_';
     let words: Vec<&str> = text.split(|letter| !is_of_name(letter)).collect();
     PROGRAMS.iter().any(|program| words.contains(&program.name) && (!program.is_general || program.has_verb(&words)))
-}
-
-/// The file name of a program.
-#[must_use]
-pub fn name(word: &str) -> &str {
-    Path::new(word).file_name().and_then(|name| name.to_str()).unwrap_or(word)
 }
 
 /// The target under which `gjallarhorn-exporter run` records a backup.

@@ -5,6 +5,7 @@ pub mod calendar;
 pub mod canary;
 pub mod crontab;
 pub mod dated_name;
+pub(crate) mod entry;
 pub mod exit_code;
 pub mod file_name;
 pub mod kopia;

@@ -7,7 +7,7 @@ use quick_xml::Reader;
 use quick_xml::escape::unescape;
 use quick_xml::events::{BytesStart, Event};
 
-use crate::source::store::Entry;
+use super::entry::Entry;
 
 /// The maximum length of an error code or a region. Longer ones are not shown.
 const IDENTIFIER_LENGTH: usize = 64;

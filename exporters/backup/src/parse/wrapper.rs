@@ -1,6 +1,7 @@
 //! Programs that only start another one and end with its exit code. The options are those of their manuals.
 
-use super::backup_program::name;
+use std::path::Path;
+
 use super::shell::is_assignment;
 
 /// Whether the exit code 1 may be that of a wrapper which could not start its command.
@@ -211,6 +212,12 @@ impl Wrapper {
             None => (whole.to_owned(), value),
         }
     }
+}
+
+/// The file name of a program.
+#[must_use]
+pub fn name(word: &str) -> &str {
+    Path::new(word).file_name().and_then(|name| name.to_str()).unwrap_or(word)
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
 
-use crate::config::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
+use self::target::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
 use crate::model::{Place, Reading};
 
 pub mod claims;
@@ -26,6 +26,7 @@ pub mod restic;
 pub mod runs;
 pub mod s3;
 pub mod store;
+pub(crate) mod target;
 pub mod velero;
 pub mod volumesnapshots;
 pub mod zfs;

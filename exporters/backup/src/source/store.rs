@@ -16,6 +16,7 @@ pub(crate) mod place;
 pub mod rest;
 pub mod s3;
 
+pub use crate::parse::entry::Entry;
 pub use access::Access;
 pub use address::{Address, AddressError, RestAddress, S3Address};
 
@@ -49,17 +50,6 @@ pub trait Store: Send {
     fn free_bytes(&mut self) -> Option<u64> {
         None
     }
-}
-
-/// A file in a list.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Entry {
-    /// Its name within the folder.
-    pub name: String,
-    /// Bytes.
-    pub size: u64,
-    /// When it was written, if the store says so.
-    pub modified: Option<Timestamp>,
 }
 
 /// The store of a restic repository. Nothing is read yet.

@@ -100,7 +100,8 @@ impl Installation {
 
     /// The Backups that have ended, by item. Those that run are noted in their items.
     fn ended(&self, reading: &mut Reading) -> BTreeMap<&str, Vec<Run<'_>>> {
-        let mut volumes = volume::by_backup(&self.volumes, &self.backups, reading);
+        let starts: Vec<_> = self.backups.iter().map(|backup| (&backup.metadata, backup.started())).collect();
+        let mut volumes = volume::by_backup(&self.volumes, &starts, reading);
         let mut ended: BTreeMap<&str, Vec<Run<'_>>> = BTreeMap::new();
         for (index, backup) in self.backups.iter().enumerate() {
             let Some(stage) = backup.stage() else {

@@ -4,16 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_service::{Failure, FailureKind};
 
-use super::snapshots::{Origin, Series, Stored};
+use super::snapshots::{Groups, Origin, Series, Stored};
 use super::{hosts, tags};
-use crate::parse::restic::{Group, GroupBy};
+use crate::parse::restic::GroupBy;
 
 /// Each item has some twenty series.
 const MOST_ITEMS: usize = 500;
 /// So many items with one snapshot each look like the runs of one job.
 const RUNS: usize = 3;
-
-pub(super) type Groups<'a> = BTreeMap<Group, Series<'a>>;
 
 /// What the snapshots of a group have in common.
 type Common<'a> = (&'a str, &'a [String], &'a [String]);

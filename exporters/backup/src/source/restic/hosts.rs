@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::grouping::Groups;
-use super::snapshots::Series;
+use super::snapshots::{Groups, Series};
 use crate::parse::restic::{Group, GroupBy};
 
 /// The characters that Kubernetes uses for the ends of names (`k8s.io/apimachinery/pkg/util/rand`).

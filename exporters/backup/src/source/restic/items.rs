@@ -7,10 +7,10 @@ use gjallarhorn_service::Failure;
 use jiff::{SignedDuration, Timestamp};
 
 use super::config::Config;
-use super::grouping::{self, Grouped, Groups};
+use super::grouping::{self, Grouped};
 use super::locks::Locks;
 use super::replaced::{self, Holds};
-use super::snapshots::{Series, Stored};
+use super::snapshots::{Groups, Series, Stored};
 use super::{excerpt, hosts, paths};
 use crate::model::{Backup, Item, Part, Parts, Reading};
 use crate::parse::restic::{Group, GroupBy};

@@ -5,8 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::grouping::Groups;
-use super::snapshots::Stored;
+use super::snapshots::{Groups, Stored};
 use crate::parse::restic::Group;
 use crate::parse::restic::group::root_of;
 

@@ -1,7 +1,7 @@
 //! The snapshots that were read. A file never changes, as its name is the hash of it: each is read once, and a short record of it
 //! is kept for as long as it exists.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use jiff::Timestamp;
 
 use super::Listed;
 use crate::model::{Backup, Excludes, Outcome};
-use crate::parse::restic::{Id, Snapshot};
+use crate::parse::restic::{Group, Id, Snapshot};
 
 /// What a snapshot was made of. Those of one job share it.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -40,6 +40,9 @@ pub(super) struct Stored {
 
 /// Snapshots that belong together, oldest first.
 pub(super) type Series<'a> = Vec<&'a Stored>;
+
+/// The snapshots of each item.
+pub(super) type Groups<'a> = BTreeMap<Group, Series<'a>>;
 
 const FIRST: u64 = 0;
 const UNKNOWN: u64 = u64::MAX;

@@ -5,8 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::grouping::Groups;
-use super::snapshots::{Series, Stored, alternate};
+use super::snapshots::{Groups, Series, Stored, alternate};
 use crate::parse::restic::GroupBy;
 
 /// With more sets of tags, they are no names of jobs.

@@ -1,5 +1,6 @@
 //! What `check` finds out about the targets: whether the originals of their copies exist.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
@@ -10,14 +11,13 @@ use gjallarhorn_zfs::source::machine::Machine;
 
 use super::Name;
 use super::child::CHILD_VERB;
-use crate::config::Config;
 use crate::source::SourceConfig;
+use crate::source::target::Target;
 
 /// A line for each target whose `replica-of` names a dataset that does not exist. None on a machine without pools, where a
 /// configuration may be checked for another one, and none for a pool that does not answer. Blocks.
-#[must_use]
-pub fn missing_originals(config: &Config, root: &Path) -> Vec<String> {
-    let originals = config.targets.iter().filter_map(|(name, target)| match &target.source {
+pub(crate) fn missing_originals(targets: &BTreeMap<String, Target>, root: &Path) -> Vec<String> {
+    let originals = targets.iter().filter_map(|(name, target)| match &target.source {
         SourceConfig::Zfs(zfs) => Some((name, zfs.replica_of.as_ref()?)),
         _ => None,
     });

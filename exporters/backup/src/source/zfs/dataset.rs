@@ -9,7 +9,7 @@ use jiff::Timestamp;
 
 use super::replica::{self, Progress};
 use super::snapshots::{self, Details, Listing};
-use super::{Config, pace};
+use super::{Config, pace, received};
 use crate::model::Item;
 use crate::parse::snapshot_name::Series;
 
@@ -56,7 +56,7 @@ impl Dataset {
             self.listing = listing;
         }
         let mut items = self.items.clone();
-        let is_closed = |own| pace::is_closed(datasets.machine(), &config.dataset.below(found.path), own);
+        let is_closed = |own| received::is_closed(datasets.machine(), &config.dataset.below(found.path), own);
         if config.replica_of.is_none() && (self.were_received || found.own.is_some_and(is_closed)) {
             for (series, item) in &mut items {
                 item.schedule = pace::received_schedule(*series, &item.backups);
@@ -72,7 +72,7 @@ impl Dataset {
         let Some(original) = &config.replica_of else {
             let newest;
             (self.items, newest) = snapshots::items(datasets, &dataset, series, details)?;
-            self.were_received = pace::were_received(datasets, &dataset, &newest, details)?;
+            self.were_received = received::were_received(datasets, &dataset, &newest, details)?;
             return Ok(());
         };
         let item = if found.original.is_some() {

@@ -2,6 +2,7 @@
 //!
 //! - [`reader`]: when a target is read. [`target`]: all its datasets as one reading. [`dataset`]: one of them.
 //! - [`snapshots`]: what is kept of a long list of snapshots, and the item that it makes. [`pace`]: when the next one is due.
+//! - [`received`]: whether a dataset is a copy.
 //! - [`replica`]: which snapshots of a copy came from the original.
 //! - [`tree`], [`mounts`], [`data`], [`survey`]: which datasets there are, where they are mounted, whether something is in them, and
 //!   which are copies. The list of all datasets and `discover` use them too.
@@ -18,6 +19,7 @@ mod dataset;
 pub(crate) mod mounts;
 mod pace;
 mod reader;
+mod received;
 mod replica;
 pub(crate) mod snapshots;
 pub(crate) mod survey;

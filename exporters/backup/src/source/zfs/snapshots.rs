@@ -8,12 +8,10 @@ use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::source::datasets::{Datasets, List};
 use jiff::Timestamp;
 
-use super::pace::slow_schedule;
+use super::pace::{RECENT, slow_schedule};
 use crate::model::{Backup, Item, Outcome};
 use crate::parse::snapshot_name::{Series, matches};
 
-/// So many of the newest snapshots show how often they are made, if their name does not say it.
-pub(super) const RECENT: usize = 8;
 /// Before OpenZFS 2.2 the kernel does not say when snapshots were destroyed. They are listed again after this time (seconds).
 const LIST_INTERVAL: i64 = 1800;
 

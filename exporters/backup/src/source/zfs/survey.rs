@@ -7,8 +7,9 @@ use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::source::datasets::{Datasets, List};
 use jiff::{SignedDuration, Timestamp};
 
-use super::pace;
-use super::snapshots::{Details, Listing, RECENT, Tally, timestamp};
+use super::pace::RECENT;
+use super::received;
+use super::snapshots::{Details, Listing, Tally, timestamp};
 use super::tree::Tree;
 use crate::parse::snapshot_name::{Series, is_for_sending};
 
@@ -76,8 +77,8 @@ impl Survey {
         properties: &Properties,
         all: &Tally,
     ) -> Result<Option<Timestamp>, Failure> {
-        let mut is_received = pace::were_received(datasets, name, &all.newest, &mut self.details)?;
-        if !is_received && pace::is_closed(datasets.machine(), name, properties) {
+        let mut is_received = received::were_received(datasets, name, &all.newest, &mut self.details)?;
+        if !is_received && received::is_closed(datasets.machine(), name, properties) {
             // Only a received snapshot is older than its dataset.
             let oldest = self.details.time(datasets, name, all.oldest.as_ref())?;
             is_received = oldest.is_some() && oldest < properties.creation.and_then(timestamp);

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use serde::Deserialize;
 
 use super::super::{Metadata, short};
-use super::{Backup, unknown_phase};
+use super::unknown_phase;
 use crate::model::Reading;
 
 /// The phases of both kinds.
@@ -70,14 +70,14 @@ struct Progress {
     bytes_done: u64,
 }
 
-/// The volumes of each Backup, by its place in `backups`.
+/// The volumes of each Backup, by its place in `backups`, which has the metadata and the start of each.
 pub(super) fn by_backup<'a>(
     volumes: &'a [Volume],
-    backups: &[Backup],
+    backups: &[(&Metadata, Timestamp)],
     reading: &mut Reading,
 ) -> HashMap<usize, Vec<&'a Volume>> {
     let (mut by_uid, mut by_name) = (HashMap::new(), HashMap::new());
-    for (index, Backup { metadata, .. }) in backups.iter().enumerate() {
+    for (index, (metadata, _)) in backups.iter().enumerate() {
         by_uid.insert(&metadata.uid, index);
         by_name.insert(&metadata.name, index);
     }
@@ -88,7 +88,7 @@ pub(super) fn by_backup<'a>(
         // A Backup that was created again from the object store has a new uid. A later one of the same name began after this.
         let named = metadata.labels.velero_backup_name.as_ref().and_then(|name| by_name.get(name));
         let ended = status.completion_timestamp.unwrap_or(metadata.creation_timestamp);
-        let Some(index) = own.or(named.filter(|index| backups[**index].started() <= ended)) else { continue };
+        let Some(index) = own.or(named.filter(|index| backups[**index].1 <= ended)) else { continue };
         if !PHASES.contains(&status.phase.as_str()) {
             unknown_phase(reading, "volume", metadata, &status.phase);
         }

@@ -3,7 +3,7 @@
 use gjallarhorn_service::secret::SecretFile;
 use serde::Deserialize;
 
-use crate::config::Names;
+use crate::source::target::Names;
 
 /// Which data is compared with the backups.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]

@@ -1,0 +1,90 @@
+//! The settings of one target that do not depend on the kind of its source.
+
+use gjallarhorn_service::config::Span;
+use jiff::civil::Date;
+use jiff::tz::TimeZone;
+use serde::Deserialize;
+
+use super::{SourceConfig, TargetKeys};
+use crate::model::schedule::{ScheduleError, time_zone};
+use crate::model::{Place, Schedule};
+
+/// Time between two backups.
+pub type Interval = Span<60, 31_536_000>;
+/// How much later than usual a backup may be complete.
+pub type Grace = Span<0, 2_592_000>;
+/// How long a backup may run.
+pub type Runtime = Span<60, 2_592_000>;
+
+/// One name, or a list of them.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "yaml_serde::Value")]
+pub(crate) struct Names(pub(crate) Vec<String>);
+
+impl TryFrom<yaml_serde::Value> for Names {
+    type Error = &'static str;
+
+    fn try_from(value: yaml_serde::Value) -> Result<Names, Self::Error> {
+        use yaml_serde::Value;
+        let name = |value: Value| match value {
+            Value::String(name) if !name.trim().is_empty() => Ok(name.trim().to_owned()),
+            Value::Number(name) => Ok(name.to_string()),
+            _ => Err("expected a name or a list of names; write a name with `:`, `,` or `*` in quotes"),
+        };
+        match value {
+            Value::Null => Ok(Names::default()),
+            Value::Sequence(names) => names.into_iter().map(name).collect::<Result<_, _>>().map(Names),
+            one => Ok(Names(vec![name(one)?])),
+        }
+    }
+}
+
+/// A backup that somebody relies on.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(try_from = "TargetKeys")]
+pub struct Target {
+    /// Where it is read from.
+    pub source: SourceConfig,
+    /// When it is made, if the configuration says so.
+    pub schedule: ScheduleKeys,
+    /// How much later than usual it may be complete.
+    pub grace: Option<Grace>,
+    /// What it is a copy of, and where it is.
+    pub asset: Option<(String, Place)>,
+    /// How long it may run; three times its usual duration and the grace time if nothing is set.
+    pub max_runtime: Option<Runtime>,
+    /// Items and parts that are gone for good. `*` stands for any text.
+    pub retired: Vec<String>,
+    /// The day on which much data was removed on purpose. Backups up to its end are not compared with later ones.
+    pub usual_since: Option<Date>,
+    /// The claims and datasets that it holds, where its source cannot tell. `*` stands for any text.
+    pub covers: Vec<String>,
+    /// The ZFS pool in which its backups are stored, where its source cannot tell.
+    pub pool: Option<String>,
+    /// Whether its backups are in another house.
+    pub is_offsite: bool,
+}
+
+/// The keys `every`, or `cron` with `timezone`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ScheduleKeys {
+    pub(crate) every: Option<Interval>,
+    pub(crate) cron: Option<String>,
+    pub(crate) timezone: Option<String>,
+}
+
+impl ScheduleKeys {
+    /// The schedule that the keys make; `None` if there are none. `zone` is used without a time zone.
+    ///
+    /// # Errors
+    /// [`ScheduleError`].
+    pub fn parse(&self, zone: &TimeZone) -> Result<Option<Schedule>, ScheduleError> {
+        let zone = self.timezone.as_deref().map_or_else(|| Ok(zone.clone()), time_zone)?;
+        match (&self.every, &self.cron) {
+            (Some(_), Some(_)) => Err(ScheduleError::Both),
+            (Some(every), None) => Ok(Some(Schedule::Every(every.get()))),
+            (None, Some(cron)) => Schedule::parse(cron, &zone).map(Some),
+            (None, None) => Ok(None),
+        }
+    }
+}
