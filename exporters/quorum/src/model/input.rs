@@ -8,10 +8,9 @@ use super::etcd::EtcdInput;
 use super::kubernetes::Kubernetes;
 use super::node_kind::NodeKind;
 use super::node_names::NodeNames;
-use crate::labels::DownCause;
+use crate::labels::{DownCause, PeerFailure};
 use crate::parse::files::Lock;
 use crate::parse::wire::Leader;
-use crate::source::dqlite::PeerFailure;
 
 pub use crate::parse::wire::Member;
 

@@ -6,7 +6,7 @@
 use super::cluster_view::ClusterView;
 use super::input::Input;
 use super::node_names::NodeNames;
-use crate::source::dqlite::PeerFailure;
+use crate::labels::PeerFailure;
 
 /// What is known about one voter.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,35 +3,10 @@
 use std::fmt;
 use std::io;
 
-use gjallarhorn_metrics::label_values;
 use rustls::{AlertDescription, CertificateError};
 
+pub use crate::labels::PeerFailure;
 use crate::parse::wire::{Request, ResponseError};
-
-label_values! {
-    /// The kind of a failed probe: the label `reason` of `quorum_peer_failures_total`.
-    pub enum PeerFailure {
-        /// No response in time: the host is off, its network is down, or dqlite is frozen.
-        Timeout = "timeout",
-        /// The host is up, but nothing listens on the port.
-        Refused = "refused",
-        /// There is no route to the host.
-        Unreachable = "unreachable",
-        /// The peer closed the connection.
-        Reset = "reset",
-        /// The host name cannot be resolved.
-        Dns = "dns",
-        /// The peer has another certificate, or does not accept ours: it is in another cluster, or a rotation is not
-        /// finished.
-        TlsUntrusted = "tls_untrusted",
-        /// The certificate has expired, or is not valid yet.
-        TlsExpired = "tls_expired",
-        /// The certificate has our key, but another name.
-        TlsName = "tls_name",
-        /// The response is not TLS, or not dqlite's protocol.
-        Protocol = "protocol",
-    }
-}
 
 /// The steps of a probe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
