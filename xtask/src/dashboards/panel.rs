@@ -1,0 +1,161 @@
+//! The JSON model of a panel.
+
+use serde_json::{Value, json};
+
+use super::colours::{self, NO_DATA};
+use super::source::{Ask, Kind, Panel};
+use super::table::{self, field_override};
+
+/// The least time between two points of a rate. Grafana makes `$__rate_interval` from it and from the scrape interval of the data
+/// source, which is 15 s unless somebody sets it. A rate needs two samples, also with one scrape in two minutes.
+const RATE_STEP: &str = "5m";
+
+/// Units of values that are often 0 all the time. Grafana then draws an axis up to 100, which is 10000 % for a share.
+const FROM_ZERO: [&str; 4] = ["none", "percentunit", "s", "bytes"];
+
+/// The data source that is selected in the dashboard.
+#[must_use]
+pub fn datasource() -> Value {
+    json!({"type": "prometheus", "uid": "${datasource}"})
+}
+
+/// The default width and height of a kind of panel.
+#[must_use]
+pub fn size(kind: Kind) -> (u8, u8) {
+    match kind {
+        Kind::Stat => (16, 4),
+        Kind::Bars => (8, 7),
+        Kind::Lines => (12, 8),
+        Kind::Timeline | Kind::Table => (24, 8),
+        Kind::Matrix => (12, 8),
+    }
+}
+
+/// The JSON of a panel, with one of `expressions` for each of its queries.
+#[must_use]
+pub fn render(panel: &Panel, id: u32, place: &Value, expressions: &[String]) -> Value {
+    let mut json = json!({
+        "datasource": datasource(),
+        "description": panel.about,
+        "fieldConfig": {"defaults": defaults(panel), "overrides": overrides(panel)},
+        "gridPos": place,
+        "id": id,
+        "options": options(panel),
+        "targets": targets(panel, expressions),
+        "title": panel.title,
+        "transformations": table::transformations(panel),
+        "type": kind(panel.kind),
+    });
+    if expressions.iter().any(|expression| expression.contains("$__rate_interval")) {
+        json["interval"] = json!(RATE_STEP);
+    }
+    json
+}
+
+fn kind(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Stat => "stat",
+        Kind::Bars => "bargauge",
+        Kind::Lines => "timeseries",
+        Kind::Timeline => "state-timeline",
+        Kind::Table | Kind::Matrix => "table",
+    }
+}
+
+/// A panel of current values asks for the present only, so that it cannot show an earlier value.
+fn targets(panel: &Panel, expressions: &[String]) -> Vec<Value> {
+    let over_time = matches!(panel.kind, Kind::Lines | Kind::Timeline);
+    let format = if matches!(panel.kind, Kind::Table | Kind::Matrix) { "table" } else { "time_series" };
+    let target = |((letter, ask), expression): ((char, &Ask), &String)| {
+        json!({"datasource": datasource(), "editorMode": "code", "expr": expression, "format": format,
+            "instant": !over_time, "legendFormat": ask.legend, "range": over_time, "refId": letter.to_string()})
+    };
+    ('A'..='Z').zip(&panel.ask).zip(expressions).map(target).collect()
+}
+
+fn defaults(panel: &Panel) -> Value {
+    // Only the columns of numbers get the mapping for missing values: Grafana 9 takes every text for NaN.
+    let mappings = if panel.kind == Kind::Table { json!([]) } else { colours::of_numbers(&panel.words, NO_DATA) };
+    let mut defaults = json!({"color": colour(panel.kind), "custom": custom(panel), "mappings": mappings,
+        "noValue": NO_DATA, "thresholds": colours::thresholds(&panel.steps), "unit": panel.unit});
+    if panel.kind == Kind::Bars && panel.unit == "percentunit" {
+        defaults["min"] = json!(0);
+        defaults["max"] = json!(1);
+    }
+    if let (Kind::Bars, [ask]) = (panel.kind, panel.ask.as_slice()) {
+        // Without a name of its own, a single bar has none.
+        defaults["displayName"] = json!(ask.legend.replace("{{", "${__field.labels.").replace("}}", "}"));
+    }
+    defaults
+}
+
+fn colour(kind: Kind) -> Value {
+    match kind {
+        Kind::Lines => json!({"mode": "palette-classic"}),
+        // With thresholds, a timeline replaces its values by them and ignores the mappings.
+        Kind::Timeline => json!({"mode": "fixed", "fixedColor": colours::GREY}),
+        Kind::Stat | Kind::Bars | Kind::Table | Kind::Matrix => json!({"mode": "thresholds"}),
+    }
+}
+
+fn custom(panel: &Panel) -> Value {
+    match panel.kind {
+        Kind::Lines => {
+            let style = if panel.steps.is_empty() { "off" } else { "dashed" };
+            let mut custom = json!({"drawStyle": "line", "fillOpacity": 8, "lineWidth": 1, "showPoints": "never",
+                "spanNulls": false, "thresholdsStyle": {"mode": style}});
+            if FROM_ZERO.contains(&panel.unit.as_str()) {
+                custom["axisSoftMin"] = json!(0);
+                custom["axisSoftMax"] = json!(1);
+            }
+            custom
+        }
+        Kind::Timeline => json!({"fillOpacity": 80, "lineWidth": 0, "spanNulls": false}),
+        Kind::Table | Kind::Matrix => table::custom(panel),
+        Kind::Stat | Kind::Bars => json!({}),
+    }
+}
+
+fn overrides(panel: &Panel) -> Vec<Value> {
+    panel.ask.iter().filter_map(tile_override).chain(table::overrides(panel)).collect()
+}
+
+/// Unit, texts and colours of one tile, which Grafana finds by its legend.
+fn tile_override(ask: &Ask) -> Option<Value> {
+    let unit = ask.unit.as_ref().map(|unit| ("unit", json!(unit)));
+    let words = (!ask.words.is_empty()).then(|| ("mappings", colours::of_numbers(&ask.words, NO_DATA)));
+    let steps = (!ask.steps.is_empty()).then(|| ("thresholds", colours::thresholds(&ask.steps)));
+    let properties: Vec<_> = [unit, words, steps].into_iter().flatten().collect();
+    (!properties.is_empty()).then(|| field_override(&ask.legend, properties))
+}
+
+fn options(panel: &Panel) -> Value {
+    let now = json!({"calcs": ["last"], "fields": "", "values": false});
+    match panel.kind {
+        Kind::Stat => {
+            let coloured = !panel.steps.is_empty() || !panel.words.is_empty();
+            let colour = if coloured { "background" } else { "value" };
+            // With "auto", a single tile has no name.
+            let text = if panel.ask.iter().all(|ask| ask.legend.is_empty()) { "value" } else { "value_and_name" };
+            // Grafana shrinks the names of narrow tiles until nobody can read them.
+            let sizes = if text == "value" { json!({}) } else { json!({"titleSize": 13, "valueSize": 18}) };
+            json!({"text": sizes, "colorMode": colour, "graphMode": "none", "justifyMode": "auto", "orientation": "auto",
+            "reduceOptions": now, "textMode": text, "wideLayout": true})
+        }
+        Kind::Bars => {
+            json!({"displayMode": "basic", "orientation": "horizontal", "reduceOptions": now, "showUnfilled": true,
+            "text": {"titleSize": 13, "valueSize": 18}})
+        }
+        Kind::Lines => {
+            json!({"legend": {"calcs": ["min", "max"], "displayMode": "table", "placement": "bottom",
+            "showLegend": true}, "tooltip": {"mode": "multi", "sort": "desc"}})
+        }
+        Kind::Timeline => {
+            json!({"alignValue": "left", "legend": {"displayMode": "list", "placement": "bottom", "showLegend": true},
+            "mergeValues": true, "rowHeight": 0.8, "showValue": "auto", "tooltip": {"mode": "single", "sort": "none"}})
+        }
+        Kind::Table | Kind::Matrix => {
+            json!({"cellHeight": "sm", "footer": {"show": false}, "showHeader": !panel.no_header})
+        }
+    }
+}
