@@ -3,7 +3,7 @@
 
     benches/backup.py [--exporter FILE]
 
-The result, which says how it is measured, is written to benches/results/backup.md and printed. The exporter must not end in any run.
+The result, which says how it is measured, is written to docs/performance.md and printed. The exporter must not end in any run.
 """
 
 import argparse
@@ -27,8 +27,8 @@ from pathlib import Path
 from lib import limits
 from lib.backups import FEW, MANY, RESTIC, Machine
 from lib.procs import cpu_ns, family, get, series, status, wait_until_ready
+from lib.results import publish
 from side_by_side import free_port
-from zfs_guest import BY_HAND
 
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parent
@@ -187,7 +187,7 @@ def beside_restic(machine: Machine) -> list[str]:
         usages.append(usage)
     peak, cpu = max(usage.ru_maxrss for usage in usages), statistics.median(usage.ru_utime + usage.ru_stime for usage in usages)
     return [
-        "## Beside restic",
+        "### Beside restic",
         "",
         "Only the role backup, with 30 of the small repositories, 10 folders and 10 jobs. Beside it Debian's restic 0.18 lists the "
         "snapshots of such a repository with a warm cache, and only its own key. The child process that lists datasets is included.",
@@ -213,7 +213,7 @@ def many_files(machine: Machine) -> list[str]:
             exporter.wait_until_read(1)
             said = [f"    {line}" for line in exporter.page().decode().splitlines() if line.startswith("backup_source_incomplete{")]
             return [
-                f"## A folder with {FILES:,} files",
+                f"### A folder with {FILES:,} files",
                 "",
                 f"Read once in {exporter.cpu_ms():,.0f} ms of CPU time, the start of the program included, with a peak of "
                 f"{exporter.kib('VmHWM'):,} KiB. It is not read to its end, and says so:",
@@ -230,12 +230,8 @@ def method(program: Path) -> list[str]:
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=TOP, capture_output=True, text=True).stdout.strip()
     unit, chart = limits.of_unit(), limits.of_chart()
     return [
-        "# The backup role",
-        "",
         f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}. The static "
         f"program has {program.stat().st_size:,} bytes.",
-        "",
-        "## Under the shipped limits",
         "",
         f"- The exporter runs in a control group of the kernel, not under systemd or Kubernetes. **unit**: the roles {unit.roles} with "
         f"{unit.mebibytes} MiB and {unit.tasks} tasks. **chart**: the role {chart.roles} with {chart.mebibytes} MiB. Both have "
@@ -267,24 +263,6 @@ def table(runs: list[Run]) -> list[str]:
     ]
 
 
-def growth(runs: list[Run]) -> list[str]:
-    def row(less: Run, more: Run) -> str:
-        added = more.targets - less.targets
-        return (
-            f"| {less.targets} to {more.targets} | {(more.idle_kib - less.idle_kib) / added:.1f} | "
-            f"{(more.refresh_ms - less.refresh_ms) / added:.2f} | {(more.scrape_ms - less.scrape_ms) / added:.3f} |"
-        )
-
-    return [
-        "What each further mixed target costs. Growth is linear if the rows are alike.",
-        "",
-        "| targets | idle KiB | CPU ms: refresh | scrape |",
-        "|---" * 4 + "|",
-        *map(row, runs, runs[1:]),
-        "",
-    ]
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--exporter", type=Path, default=TOP / "dist/x86_64-unknown-linux-musl/gjallarhorn-exporter")
@@ -301,10 +279,8 @@ def main() -> None:
             measure(machine, unit, f"{len(mixed)} mixed, {LARGE} large, {HANGING} on a silent server", mixed + large, HANGING),
             measure(machine, unit, f"{MOST_TARGETS:,} mixed (the limit)", machine.mixed(MOST_TARGETS)),
         ]
-        lines += [*table(runs), *growth(sizes), without_threads(machine), "", *beside_restic(machine), "", *many_files(machine)]
-    result, text = HERE / "results" / "backup.md", "\n".join(lines) + "\n"
-    result.write_text(f"{text}\n{BY_HAND}{result.read_text().partition(BY_HAND)[2]}")
-    print(text)
+        lines += [*table(runs), without_threads(machine), "", *beside_restic(machine), "", *many_files(machine)]
+    publish("backup", "\n".join(lines) + "\n")
 
 
 if __name__ == "__main__":

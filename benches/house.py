@@ -4,7 +4,7 @@
     benches/house.py [--exporter FILE]
 
 The exporter also runs the roles zfs, pi and node, on recorded files. Each configuration is started 21 times, because the heap differs by 100 KiB from one
-start to the next. Each process is scraped for a minute. The result is written to benches/results/house.md and printed.
+start to the next. Each process is scraped for a minute. The result is written to docs/performance.md and printed.
 """
 import argparse
 import datetime
@@ -20,8 +20,10 @@ from pathlib import Path
 
 from lib import house
 from lib.procs import get, status, wait_until_ready
+from lib.results import publish
 from lib.tree import create
 from side_by_side import free_port
+from zfs_guest import commit
 
 TOP = Path(__file__).resolve().parent.parent
 STARTS, SCRAPES, INTERVAL = 21, 6, 10
@@ -49,8 +51,7 @@ def main() -> None:
                     assert b"probe_ssl_earliest_cert_expiry" in connection.getresponse().read()
             time.sleep(INTERVAL + 0.5)
         text = report({name: [pid for pid, _ in processes] for name, processes in (started | {PEER: peers}).items()})
-    (TOP / "benches/results/house.md").write_text(text)
-    print(text)
+    publish("house", text)
 
 
 def machine(root: Path) -> None:
@@ -91,8 +92,7 @@ def report(processes: dict[str, list[int]]) -> str:
     def median(name: str, key: str) -> int:
         return statistics.median(status(pid, key) for pid in processes[name])
 
-    lines = ["# The memory of the house role", "",
-             f"`benches/house.py` on {datetime.date.today()}, {platform.machine()}. Medians of {STARTS} processes, in KiB.", "",
+    lines = [f"{datetime.date.today()}, commit {commit()}, {platform.machine()}. Medians of {STARTS} processes, in KiB.", "",
              "| | resident | added to the host | of that, pages of the program file | ratio to blackbox_exporter |", "|---|---|---|---|---|"]
     for name in processes:
         added, code = (median(name, key) - (0 if name == PEER else median(BASE, key)) for key in ["VmRSS", "RssFile"])

@@ -6,7 +6,7 @@
 Both programs read the same files. A scrape is measured as in side_by_side.py. Then both run for `--steady` seconds with one scrape
 every 15 s, and the CPU time of all their threads and children is measured. The cost of the sampler is its number of system calls
 under strace: the difference between a long and a short run, which leaves out the start. The result is written to
-benches/results/pi.md and printed.
+docs/performance.md and printed.
 """
 import argparse
 import datetime
@@ -20,6 +20,7 @@ import time
 from pathlib import Path
 
 from lib.procs import cpu_ns, get, wait_until_ready
+from lib.results import publish
 from lib.tree import create
 from side_by_side import free_port, measure, medians, verdict
 
@@ -51,9 +52,7 @@ def main() -> None:
             taken[name]["steady_us"] = cost
         calls = by_the_second(commands["ours"])
         alarms = {name: alarm(argv) for name, argv in commands.items()}
-    text = report(options, taken, calls, alarms)
-    (HERE / "results" / "pi.md").write_text(text)
-    print(text)
+    publish("pi", report(options, taken, calls, alarms))
 
 
 def arguments() -> argparse.Namespace:
@@ -138,7 +137,6 @@ def report(options: argparse.Namespace, taken: dict[str, dict], calls: dict[str,
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=TOP, capture_output=True, text=True).stdout.strip()
     ours, peer = taken["ours"], taken["node_exporter"]
     lines = [
-        "# The pi role beside node_exporter", "",
         f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}. "
         f"Medians of {options.rounds} interleaved rounds of {options.scrapes} scrapes on one kept connection; the whole process "
         f"over {options.steady} s at one scrape every 15 s. Both read `{options.machine.name}`; Debian's node_exporter with "
@@ -148,24 +146,16 @@ def report(options: argparse.Namespace, taken: dict[str, dict], calls: dict[str,
         ratio = ours[key] / peer[key] if peer[key] else None
         lines.append(f"| {title} | {ours[key]:,} {unit} | {peer[key]:,} {unit} | "
                      f"{'–' if ratio is None else f'{ratio:.3f}'} | {verdict(ratio, budget)} |")
-    lines += ["", "The whole process of ours looks once a second, scraped or not, and asks the firmware; node_exporter looks when it "
-              "is asked, here every 15 s, and sees nothing in between. Scraped every second it would look as often, at "
-              f"{peer['cpu_us']:g} µs of a second, of which ours is {ours['steady_us'] / peer['cpu_us']:.2f}. That is the price of "
-              "an alarm that is not lost: this role alone has no budget beside node_exporter, the sampler has its own below, and "
-              "the whole program with its three roles is held to half of node_exporter's in [together.md](together.md).", "",
-              "## A supply that is too weak", "", "    " + alarms["ours"], "    " + alarms["node_exporter"], "",
-              "## What a second costs", "", sampler(ours, calls)]
+    lines += ["", sampler(ours, calls), "",
+              f"With a weak supply, ours has `{alarms['ours']}`, and node_exporter `{alarms['node_exporter']}`."]
     return "\n".join(lines) + "\n"
 
 
 def sampler(ours: dict, calls: dict[str, float]) -> str:
     total = sum(calls.values())
     allowed = CORE * SHARE
-    named = ", ".join(f"{name} {count:g}" for name, count in calls.items())
-    return (f"Sampler, slow readings and child together: {total:.0f} system calls in a second ({named}). "
-            f"The budget is {SHARE:.1%} of a core of a Raspberry Pi 4, {allowed / 1e6:g} million cycles in a second: "
-            f"{allowed / total:,.0f} cycles for each of these calls and all that is done between them. "
-            f"On this machine the whole process took {ours['steady_us']:g} µs of a second, {ours['steady_us'] / 1e4:.3f} % of a core.")
+    return (f"The whole process makes {total:.0f} system calls in a second, and takes {ours['steady_us'] / 1e4:.3f} % of a core. "
+            f"The budget is {SHARE:.1%} of a core of a Raspberry Pi 4, or {allowed / total:,.0f} cycles for each call.")
 
 
 if __name__ == "__main__":

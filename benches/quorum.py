@@ -7,7 +7,7 @@ for each poll, as in `microk8s status`.
 The cluster has three nodes in network namespaces (tests/rig/dqlite) and no writes. Both programs poll a voter that is not the leader,
 one after the other. Its CPU time is that of all its threads, without the time that it needs for heartbeats, which is
 measured before. The leader needs more CPU time for itself, and not evenly, so it is measured alternately with and without polls. The
-result is written between two marks in benches/results/quorum.md and printed.
+result is written to docs/performance.md and printed.
 """
 import argparse
 import datetime
@@ -22,11 +22,10 @@ import time
 from pathlib import Path
 
 from lib.procs import cpu_ns, family, field, own_ns, status
+from lib.results import publish
 
 HERE = Path(__file__).resolve().parent
 TOP = HERE.parent
-RESULTS = HERE / "results" / "quorum.md"
-BEGIN, END = "<!-- costs -->", "<!-- /costs -->"
 RSS_BUDGET_KIB, POLL_BUDGET_MS = 8 * 1024, 0.5
 ROUNDS = 3
 
@@ -46,7 +45,7 @@ def main() -> None:
     finally:
         cluster.stdin.close()
         cluster.wait(timeout=60)
-    write(report(options, result))
+    publish("quorum", report(options, result))
 
 
 def arguments() -> argparse.Namespace:
@@ -142,8 +141,8 @@ def report(options: argparse.Namespace, result: dict) -> str:
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=TOP, capture_output=True, text=True).stdout.strip()
     ours, go = result["ours"], result["go"]
     rows = [("CPU of the polled node for one poll", "node_ms", "ms", POLL_BUDGET_MS),
-            ("CPU of who asks, all nodes of three, for one poll", "own_ms", "ms", None),
-            ("memory of who asks (idle RSS, or peak)", "rss_kib", "KiB", RSS_BUDGET_KIB)]
+            ("CPU of the client for one poll of all three", "own_ms", "ms", None),
+            ("memory of the client (idle RSS, or peak)", "rss_kib", "KiB", RSS_BUDGET_KIB)]
     lines = [f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}. "
              f"A poll asks LEADER, CLUSTER and DESCRIBE (Go: LEADER and CLUSTER) of each of three nodes once a second for "
              f"{options.seconds} s. By itself the polled node, a voter that does not lead, takes {result['idle_ms']} ms/s.", "",
@@ -153,19 +152,9 @@ def report(options: argparse.Namespace, result: dict) -> str:
         lines.append(f"| {title} | {ours[key]:,} {unit} | {go[key]:,} {unit} | {ours[key] / go[key]:.3f} | {word} |")
     costs = result["leader"]["costs_ms"]
     verdict = "none is" if max(costs) <= POLL_BUDGET_MS else "NOT MET: one is"
-    lines += ["", f"The leader takes {result['leader']['idle_ms']} ms/s by itself, and that unevenly. Polled in turn with being left "
-                  f"alone, a poll made a difference of {', '.join(map(str, costs))} ms: {verdict} above {POLL_BUDGET_MS} ms, and below "
-                  f"nothing is what it did otherwise."]
+    lines += ["", f"The leader takes {result['leader']['idle_ms']} ms/s by itself, unevenly. Measured in turn with and without "
+                  f"polls, a poll made a difference of {', '.join(map(str, costs))} ms: {verdict} above {POLL_BUDGET_MS} ms."]
     return "\n".join(lines) + "\n"
-
-
-def write(text: str) -> None:
-    """Writes the table between its marks. The tests write the rest of the file."""
-    old = RESULTS.read_text() if RESULTS.exists() else f"# Quorum\n\n{BEGIN}\n{END}\n"
-    head, _, rest = old.partition(BEGIN)
-    tail = rest.partition(END)[2]
-    RESULTS.write_text(f"{head}{BEGIN}\n{text}{END}{tail}")
-    print(text)
 
 
 if __name__ == "__main__":

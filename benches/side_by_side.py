@@ -5,7 +5,7 @@
 
 Each round starts the programs again, one after the other, and measures the resident memory before and after the scrapes, and the CPU
 time of all threads and children during the scrapes on one connection. The result
-is the median of the rounds and the ratio to node_exporter. It is written to benches/results/exporter.md and printed. On a busy
+is the median of the rounds and the ratio to node_exporter. It is only printed. On a busy
 machine only the ratios are reliable.
 """
 import argparse
@@ -41,8 +41,6 @@ def main() -> None:
             taken.append(measure(command(name, options), options.scrapes))
             print(f"round {number + 1}, {name}: {json.dumps(taken[-1])}", flush=True)
     text = report(options, {name: medians(taken) for name, taken in samples.items()})
-    (HERE / "results").mkdir(exist_ok=True)
-    (HERE / "results" / "exporter.md").write_text(text)
     print(text)
 
 
@@ -119,8 +117,8 @@ def report(options: argparse.Namespace, result: dict[str, dict]) -> str:
         lines.append(f"| {title} | {ours[key]:,} {unit} | {peer[key]:,} {unit} | "
                      f"{'–' if ratio is None else f'{ratio:.3f}'} | {verdict(ratio, budget)} |")
     lines += ["", f"The two do not do the same work on this tree: node_exporter finds {peer['series']:g} series in it, ours "
-                  f"{ours['series']:g}. A recording of pools has no sensors and no ARC statistics, and our roles for sensors "
-                  "do not exist yet. The fair comparison of CPU is `zfs-guest.md`, where both look at the same real pools."]
+                  f"{ours['series']:g}. A recording of pools has no sensors and no ARC statistics. "
+                  "The fair comparison of CPU is benches/together.py, where both look at the same real pools."]
     return "\n".join(lines) + "\n"
 
 

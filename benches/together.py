@@ -6,7 +6,7 @@
 Both run in the virtual machine of benches/zfs_guest.py with its real pools, and read the same files: those of a Raspberry Pi with the
 OpenZFS of the running kernel. Clock and rounds are the same as in benches/zfs_guest.py. At the end the pool gets many datasets and
 snapshots, both programs are restarted, and their memory is measured again, ours also with the role quorum. The result is written to
-benches/results/together.md and printed.
+docs/performance.md and printed.
 """
 import argparse
 import datetime
@@ -17,10 +17,10 @@ import tarfile
 import tempfile
 from pathlib import Path
 
+from lib.results import publish
 from lib.tree import create
-from zfs_guest import BY_HAND, CLOCKS, HERE, TOP, TRACED, arguments, commit, guest, inside, peer, put_programs, rig, table
+from zfs_guest import CLOCKS, TOP, TRACED, arguments, commit, guest, inside, peer, put_programs, rig, table
 
-RESULT = HERE / "results" / "together.md"
 ROOT = "/bench"
 COLLECTORS = ["zfs", "hwmon", "thermal_zone", "cpufreq"]
 DATASETS, SNAPSHOTS = 500, 5000
@@ -56,10 +56,7 @@ def main() -> None:
         version = inside(machine, "sh", "-c", "cat /sys/module/zfs/version; uname -r").split()
     for name in taken:
         taken[name] |= {"many_kib": many[name]["idle_kib"], "quorum_kib": quorum[name]["idle_kib"]}
-    text = report(options, version, taken)
-    notes = RESULT.read_text().partition(BY_HAND)[2]
-    RESULT.write_text(f"{text}\n{BY_HAND}{notes}")
-    print(text)
+    publish("together", report(options, version, taken))
 
 
 def more(parser: argparse.ArgumentParser) -> None:
@@ -110,19 +107,14 @@ def report(options: argparse.Namespace, version: list[str], taken: dict[str, dic
     for side in (ours, theirs):
         side |= {key: side["calls"][key] for key in ("per_scrape", "forks")}
     lines = [
-        "# Three roles in one process beside node_exporter, on real pools and one tree", "",
         f"{datetime.date.today()}, commit {commit()}, {os.cpu_count()} × {platform.machine()}, in a guest with OpenZFS "
-        f"{version[0]} and Linux {version[1]}: a raidz2 of six disks with log, cache and spare, and a mirror of two; beside it "
-        f"the files of `{options.machine.name}`.",
+        f"{version[0]} and Linux {version[1]}, with `{options.machine.name}`.",
         CLOCKS.get(options.accel, "Times are those of a guest: only the ratios are the result."),
         f"Medians of {options.rounds} interleaved rounds of {options.scrapes} scrapes on one kept connection; the whole "
         f"process over {options.steady} s, children included. Debian's node_exporter with the collectors "
-        f"{', '.join(COLLECTORS)}; ours is {options.exporter.stat().st_size:,} bytes, roles zfs, pi and node, and its firmware a "
-        f"recording. Many datasets are {DATASETS}, with {SNAPSHOTS:,} snapshots.", "",
+        f"{', '.join(COLLECTORS)}; ours is {options.exporter.stat().st_size:,} bytes. "
+        f"Many datasets are {DATASETS}, with {SNAPSHOTS:,} snapshots.", "",
         *table(ROWS, ours, theirs)]
-    lines += ["", f"Rounds, µs of a scrape (gzip): ours {ours['rounds_gzip_us']}, node_exporter {theirs['rounds_gzip_us']}.",
-              "", "node_exporter looks at the Pi when it is scraped, every 15 s; ours once a second, and that is in its whole "
-              "process, as are a full report on every pool every two minutes and what seldom changes every 15 s."]
     return "\n".join(lines) + "\n"
 
 

@@ -7,8 +7,7 @@ node_exporter runs only its zfs collector, the exporter only the role zfs. Both 
 alternating rounds on open connections, as plain text and compressed like by Prometheus, then for minutes with one scrape every 15 s.
 The CPU time is that of all threads, and of the exporter's child. The guest is emulated with one processor
 whose clock counts instructions, 2 ns each. So a time is a number of instructions, including those of the kernel, and other load on
-the machine has no effect. With another --accel the times are real, and only the ratios are reliable. The result is written to
-benches/results/zfs-guest.md, above the line that says so, and printed.
+the machine has no effect. With another --accel the times are real, and only the ratios are reliable. The result is only printed.
 """
 import argparse
 import datetime
@@ -25,8 +24,6 @@ TOP = HERE.parent
 RIG = TOP / "tests/rig/zfs/rig.sh"
 NODE_EXPORTER = ["--collector.disable-defaults", "--collector.zfs", "--web.disable-exporter-metrics"]
 TRACED = 20
-RESULT = HERE / "results" / "zfs-guest.md"
-BY_HAND = "<!-- What stands below is kept by the next run. -->"
 # Title, key, unit, and the limit for the ratio, if there is one.
 ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", 0.15),
         ("– of it our child", "child_gzip_us", "µs", None),
@@ -51,10 +48,7 @@ def main() -> None:
         put_programs(machine, options.exporter)
         taken = json.loads(inside(machine, "python3", "/usr/local/lib/bench/in_guest.py", json.dumps(plan(options))))
         version = inside(machine, "sh", "-c", "cat /sys/module/zfs/version; uname -r").split()
-    text = report(options, version, taken)
-    notes = RESULT.read_text().partition(BY_HAND)[2]
-    RESULT.write_text(f"{text}\n{BY_HAND}{notes}")
-    print(text)
+    print(report(options, version, taken))
 
 
 def arguments(doc: str, more=lambda parser: None) -> argparse.Namespace:

@@ -1,5 +1,5 @@
 #!/bin/bash
-# bench.sh: measure the pure crates with criterion, then the released programs in comparison with others. Writes benches/results.
+# bench.sh: measure the pure crates with criterion, then the released programs in comparison with others. Writes docs/performance.md.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 scripts/setup.sh build peers restic guest package

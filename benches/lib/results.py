@@ -1,0 +1,15 @@
+"""Writes the result of a bench into docs/performance.md."""
+
+from pathlib import Path
+
+PAGE = Path(__file__).resolve().parents[2] / "docs" / "performance.md"
+
+
+def publish(name: str, text: str) -> None:
+    """Prints the text, and puts it between the marks `<!-- name -->` and `<!-- /name -->`. It ends with a line break."""
+    print(text)
+    head, begin, rest = PAGE.read_text().partition(f"<!-- {name} -->\n")
+    _, end, tail = rest.partition(f"<!-- /{name} -->\n")
+    if not end:
+        raise SystemExit(f"{PAGE} has no marks for {name}")
+    PAGE.write_text(f"{head}{begin}{text}{end}{tail}")
