@@ -1,4 +1,4 @@
 # The configuration of gjallarhorn-exporter. Without any key it monitors everything that it finds on this host.
-# All keys: exporters/exporter/README.md in the sources
+# All keys: /usr/share/doc/gjallarhorn-exporter/docs/exporter.md
 #
 # Backups have to be named. `gjallarhorn-exporter discover` proposes what to write here.

@@ -20,7 +20,7 @@ exporter:
   # its temperature and the under-voltage alarm.
   privileged: true
   # The group of the firmware's device on a Raspberry Pi: video on Debian and Ubuntu. If only root may open it, the host needs a rule
-  # of udev: docs/kubernetes.md in the sources
+  # of udev: docs/pi.md in the sources
   deviceGroup: 44
   nodeSelector: {kubernetes.io/os: linux}
   tolerations: [{operator: Exists}]
@@ -55,7 +55,7 @@ quorum:
     limits: {memory: 64Mi}
 
 # Metrics about backups. `config` is the section `backup` of exporter.yaml:
-# exporters/backup/README.md in the sources
+# docs/backup/targets.md in the sources
 backup:
   enabled: false
   config: {}
