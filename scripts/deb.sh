@@ -13,6 +13,10 @@ declare -A summaries=(
   [gjallarhorn-router]='alert router from Alertmanager to Discord, mail and ntfy'
 )
 
+# The manual, and the files that it gives as examples. They keep their paths, so that the links between them work.
+manual=(README.md CHANGELOG.md COMPARE.md docs rules/{runbooks,inhibitions.yaml} alert-router/router/router.example.yaml
+  benches/results deploy/{alertmanager/alertmanager.yml,cluster/README.md,kubernetes,systemd})
+
 put() { # MODE FILE DESTINATION
   install -D -m "$1" "$2" "$tree/$3"
 }
@@ -49,6 +53,8 @@ generated() { # PACKAGE
 }
 
 documents() { # PACKAGE
+  local file
+  find "${manual[@]}" -type f | while IFS= read -r file; do put 644 "$file" "usr/share/doc/$1/$file"; done
   {
     printf 'Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/\nUpstream-Name: gjallarhorn\n\n'
     printf 'Files: *\nCopyright: The Gjallarhorn contributors\nLicense: MIT or Apache-2.0\n'
@@ -56,7 +62,7 @@ documents() { # PACKAGE
     sed 's/^$/./; s/^/ /' LICENSE-MIT
   } | install -D -m 644 /dev/stdin "$tree/usr/share/doc/$1/copyright"
   {
-    printf '%s (%s) stable; urgency=medium\n\n  * See CHANGELOG.md in the sources.\n\n' "$1" "$version"
+    printf '%s (%s) stable; urgency=medium\n\n  * See CHANGELOG.md.\n\n' "$1" "$version"
     printf ' -- %s  %s\n' "$maintainer" "$(LC_ALL=C date -uRd "@$SOURCE_DATE_EPOCH")"
   } | put_gz "usr/share/doc/$1/changelog.gz"
 }
