@@ -89,7 +89,7 @@ fn every_alert_has_a_runbook() -> Result<()> {
 #[test]
 fn every_essential_alert_has_a_reason_for_its_severity() -> Result<()> {
     let alerts = rules::load_set(&folder().join("essential"))?;
-    assert_eq!(alerts::check_table(&alerts, &tree::read(&folder().join("README.md"))?), [""; 0]);
+    assert_eq!(alerts::check_table(&alerts, &tree::read(&checkout().join("docs/severities.md"))?), [""; 0]);
     Ok(())
 }
 

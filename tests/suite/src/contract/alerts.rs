@@ -62,7 +62,7 @@ pub fn check_table(alerts: &[Alert], readme: &str) -> Vec<String> {
     }
     let rows = severities.into_iter().map(|(name, severities)| format!("| {name} | {} |", severities.join(", ")));
     let missing = rows.filter(|row| !readme.lines().any(|line| line.starts_with(row)));
-    missing.map(|row| format!("no row {row:?} in rules/README.md")).collect()
+    missing.map(|row| format!("no row {row:?} in docs/severities.md")).collect()
 }
 
 /// Checks the metrics in the alert's expression and in its templates, and the labels that its templates use.

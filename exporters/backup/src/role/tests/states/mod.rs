@@ -1,5 +1,5 @@
-//! What people are told when a backup is late, empty, or gone: the table in README.md, made by reading every kind of source in every
-//! state and giving the pages to the alert rules.
+//! What people are told when a backup is late, empty, or gone: the table in docs/backup/targets.md, made by reading every kind of source
+//! in every state and giving the pages to the alert rules.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -165,6 +165,6 @@ fn table() -> String {
 #[ignore = "needs promtool"]
 fn the_readme_says_what_each_source_reports_in_each_state() {
     let table = table();
-    let readme = include_str!("../../../../README.md");
-    assert!(readme.contains(&table), "README.md must have this table:\n{table}");
+    let readme = include_str!("../../../../../../docs/backup/targets.md");
+    assert!(readme.contains(&table), "docs/backup/targets.md must have this table:\n{table}");
 }
