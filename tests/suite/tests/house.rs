@@ -2,7 +2,7 @@
 
 use anyhow::Result;
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_suite::house::{Graph, architecture, commands, sources};
+use gjallarhorn_suite::house::{Graph, architecture, commands, links, sources};
 use gjallarhorn_suite::tree;
 
 #[test]
@@ -20,7 +20,13 @@ fn every_path_in_the_tables_of_the_architecture_exists() -> Result<()> {
 }
 
 #[test]
-fn commands_in_documents_are_tested_and_name_what_exists() -> Result<()> {
+fn links_in_documents_lead_to_a_file_and_a_heading() -> Result<()> {
+    assert_eq!(links::broken(&checkout())?, [""; 0]);
+    Ok(())
+}
+
+#[test]
+fn commands_in_documents_are_valid_and_name_what_exists() -> Result<()> {
     let root = checkout();
     let findings: Vec<_> = commands::of_checkout(&root)?.iter().flat_map(|line| line.findings(&root)).collect();
     assert!(findings.is_empty(), "{}", findings.join("\n"));

@@ -8,7 +8,6 @@ use clap::error::ErrorKind;
 use gjallarhorn_router::verbs::cli::Cli as Router;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
-use super::programs::{self, Tested};
 use crate::tree;
 
 /// Words that end a command in a line of shell.
@@ -138,28 +137,13 @@ impl Line {
         parts.filter(|part| part.first().is_some_and(|first| !GRAMMAR.contains(&first.as_str()))).collect()
     }
 
-    /// Whether `guest::documents` runs it: it has all its programs.
-    #[must_use]
-    pub fn runs_in_guest(&self) -> bool {
-        let programs = self.programs();
-        !programs.is_empty() && programs.iter().all(|program| programs::tested(program) == Tested::InGuest)
-    }
-
     /// What is wrong with it.
     #[must_use]
     pub fn findings(&self, root: &Path) -> Vec<String> {
         let programs = self.programs();
-        let unknown = programs
-            .iter()
-            .filter(|program| programs::tested(program) == Tested::Unknown)
-            .map(|program| format!("no test knows `{}`: add it to tests/suite/src/house/programs.rs", program[0]));
         let missing = programs.iter().flat_map(|program| missing(program, root));
         let wrong = own(&self.text).into_iter().filter_map(|words| refused(&words));
-        unknown
-            .chain(missing)
-            .chain(wrong)
-            .map(|finding| format!("{}: `{}`: {finding}", self.place, self.text))
-            .collect()
+        missing.chain(wrong).map(|finding| format!("{}: `{}`: {finding}", self.place, self.text)).collect()
     }
 }
 
@@ -238,8 +222,7 @@ mod tests {
     #[test]
     fn mistakes_in_commands_are_found() {
         for (page, finding) in [
-            ("    dmesg | nonsense\n", "no test knows `nonsense`"),
-            ("    for a in b; do\n      nonsense $a\n    done\n", "no test knows `nonsense`"),
+            ("    for a in b; do\n      journalctl -u gjallarhorn $a\n    done\n", "there is no unit gjallarhorn"),
             ("    ls && sudo gjallarhorn-router sned-test\n", "unrecognized subcommand"),
             ("Run `gjallarhorn-exporter explain zfs --jsn`.\n", "unexpected argument"),
             ("```cron\n0 2 * * * root gjallarhorn-exporter run --nme x -- true\n```\n", "required arguments"),
@@ -253,7 +236,7 @@ mod tests {
 
     #[test]
     fn output_configuration_and_good_commands_are_no_findings() {
-        let page = "    $ gjallarhorn-exporter explain zfs\n    Pool tank\n\n```yaml\na: nonsense\n```\n\n    b: nonsense\n\n    key=$(openssl rand 9)\n";
+        let page = "    $ gjallarhorn-exporter explain zfs\n    apt gjallarhorn\n\n```yaml\na: deploy/b\n```\n\n    c: deploy/d\n\n    key=$(cat deploy/e)\n";
         assert_eq!(findings(page), "");
     }
 }

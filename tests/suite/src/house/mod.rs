@@ -4,7 +4,7 @@
 pub mod architecture;
 pub mod commands;
 pub mod graph;
-pub mod programs;
+pub mod links;
 pub mod sources;
 
 pub use graph::{Graph, Package};

@@ -5,6 +5,13 @@ use gjallarhorn_suite::house::commands;
 
 use super::*;
 
+/// Programs of a small Debian, and of OpenZFS. A command with any other is not run.
+const PROGRAMS: &str = "\
+    : [ awk cat cd chgrp chmod cp cut date df diff dmesg du echo export findmnt free getconf grep head hostname hostnamectl \
+    install ip journalctl ls lsblk lsmod mkdir modprobe mount mv printf ps rm sed sha256sum sleep sort ss swapoff sysctl \
+    systemctl systemd-machine-id-setup tail tar tee timedatectl top touch udevadm uname uptime useradd usermod zfs zpool";
+/// Beginnings of commands that would end the machine. `echo b` is for `/proc/sysrq-trigger`.
+const FATAL: &[[&str; 2]] = &[["echo", "b"], ["systemctl", "poweroff"], ["systemctl", "reboot"]];
 /// What a shell and its programs say about a command that is wrong, whatever the state of the machine.
 const REFUSALS: &[&str] = &[
     "command not found",
@@ -29,7 +36,7 @@ fn commands_of_the_documents_are_accepted() -> Result<()> {
     let guest = Guest::start_with_systemd(&[])?;
     guest.scenario(&["tank"])?;
     guest.shell("printf '#!/bin/sh\nexec \"$@\"\n' >/usr/local/bin/sudo && chmod +x /usr/local/bin/sudo")?;
-    let lines = commands::of_checkout(&checkout())?.into_iter().filter(commands::Line::runs_in_guest);
+    let lines = commands::of_checkout(&checkout())?.into_iter().filter(can_run);
     let commands: Vec<_> = lines.map(|line| (line.place, named(line.text))).collect();
     ensure!(commands.len() > 50, "only these commands were found: {commands:#?}");
 
@@ -44,6 +51,13 @@ fn commands_of_the_documents_are_accepted() -> Result<()> {
     ensure!(output.matches(END).count() == commands.len(), "not all commands were run:\n{output}");
     ensure!(refused.is_empty(), "{refused}");
     Ok(())
+}
+
+fn can_run(line: &commands::Line) -> bool {
+    let is_there = |words: &Vec<String>| PROGRAMS.split_whitespace().any(|name| name == words[0]);
+    let is_fatal = |words: &Vec<String>| FATAL.iter().any(|fatal| words.iter().take(2).eq(fatal));
+    let programs = line.programs();
+    !programs.is_empty() && programs.iter().all(is_there) && !programs.iter().any(is_fatal)
 }
 
 /// The command with names that exist in the guest.
