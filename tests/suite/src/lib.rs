@@ -22,5 +22,4 @@ pub mod quorum;
 pub mod runbook;
 pub mod trace;
 pub mod tree;
-pub mod troubles;
 pub mod webhook;

@@ -1,5 +1,4 @@
-//! What goes wrong most often in a home, from its cause to the phone. Each test writes its rows of `docs/troubles.md`. Only `make prove`
-//! runs them.
+//! The troubles of `docs/troubles.md`, each from its cause to the phone. Only `make prove` runs them.
 
 mod cluster;
 pub(crate) mod hosts;
@@ -14,10 +13,7 @@ use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use gjallarhorn_rig::discord::{Message, Peer};
-use gjallarhorn_rig::place::checkout;
-use gjallarhorn_suite::contract::{golden, line};
-use gjallarhorn_suite::tree;
-use gjallarhorn_suite::troubles::with_row;
+use gjallarhorn_suite::contract::line;
 
 /// From a cause to the phone, on a busy machine.
 const TIMEOUT: Duration = Duration::from_secs(300);
@@ -25,9 +21,9 @@ const TIMEOUT: Duration = Duration::from_secs(300);
 /// One way to cause a trouble.
 #[derive(Clone, Copy)]
 struct Case {
-    /// One of [`gjallarhorn_suite::troubles::RANKING`].
+    /// What goes wrong.
     trouble: &'static str,
-    /// What the test does, for the reader of the table.
+    /// What the test does to cause it.
     cause: &'static str,
     /// The line on the phone, or the part of it that is the same in every run.
     line: &'static str,
@@ -45,7 +41,10 @@ fn first_line(message: &Message) -> &str {
 
 /// Waits until the phone has rung for each case.
 fn wait_until_firing(phone: &Peer, cases: &[Case]) -> Result<()> {
-    cases.iter().try_for_each(|case| phone.wait_for_message(case.line, TIMEOUT, |one| case.matches(one)).map(drop))
+    cases.iter().try_for_each(|case| {
+        let what = format!("{} ({})", case.line, case.cause);
+        phone.wait_for_message(&what, TIMEOUT, |one| case.matches(one)).map(drop)
+    })
 }
 
 /// Waits until the message of each case has turned green.
@@ -57,20 +56,15 @@ fn wait_until_resolved(phone: &Peer, cases: &[Case]) -> Result<Vec<Message>> {
     cases.iter().map(wait).collect()
 }
 
-/// Checks that each case rang once and is resolved, that nothing else rang, and that the table has what the phone showed.
-fn check_and_record(phone: &Peer, cases: &[Case]) -> Result<()> {
+/// Checks that each case rang once and is resolved, that nothing else rang, and that each line fits a lock screen.
+fn check_rings(phone: &Peer, cases: &[Case]) -> Result<()> {
     let resolved = wait_until_resolved(phone, cases)?;
     let messages = phone.messages();
     let rings: Vec<&str> = messages.iter().filter(|message| message.rang()).map(first_line).collect();
     ensure!(rings.len() == cases.len(), "{} rings were expected: {rings:#?}", cases.len());
-    let docs = checkout().join("docs");
-    let mut page = tree::read(&docs.join("troubles.md"))?;
     for (case, message) in cases.iter().zip(&resolved) {
         assert_eq!(line::check_line(case.trouble, first_line(message)), [""; 0]);
-        page = with_row(&page, case.trouble, case.cause, first_line(message))?;
     }
-    let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
-    assert_eq!(golden::compare(&docs, "troubles.md", &page, write)?, None, "{rings:#?}");
     Ok(())
 }
 

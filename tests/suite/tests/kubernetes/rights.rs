@@ -1,4 +1,4 @@
-//! Each role's pod with one permission less says what it lacks. `benches/results/kubernetes.md` has the messages.
+//! Each role's pod with one permission less says what it lacks. `docs/kubernetes-permissions.md` has the messages.
 
 use std::fmt::Write as _;
 
@@ -186,7 +186,7 @@ fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
         writeln!(page, "| {} | {} | `{}` |", case.role, case.lacks, message(&node, case)?.replace('`', "'"))?;
     }
     let write = std::env::var_os("GJALLARHORN_GOLDEN").is_some_and(|word| word == "write");
-    let difference = golden::compare(&checkout().join("benches/results"), "kubernetes.md", &page, write)?;
+    let difference = golden::compare(&checkout().join("docs"), "kubernetes-permissions.md", &page, write)?;
     assert_eq!(difference, None, "{page}");
     Ok(())
 }

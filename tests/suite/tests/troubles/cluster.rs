@@ -14,7 +14,7 @@ use gjallarhorn_suite::tree;
 use serde::Deserialize as _;
 use yaml_serde::Value;
 
-use super::{Case, TIMEOUT, check_and_record, wait_until_firing};
+use super::{Case, TIMEOUT, check_rings, wait_until_firing};
 
 const OBJECTS: &str = r#"
 "$checkout/tests/rig/peers/conda.sh" flux install --export | kubectl apply --server-side -f -
@@ -153,7 +153,7 @@ fn what_kubernetes_says_is_on_the_phone() -> Result<()> {
     write(BROKEN)?;
     wait_until_firing(&world.discord, CASES)?;
     write(HEALTHY)?;
-    check_and_record(&world.discord, CASES)
+    check_rings(&world.discord, CASES)
 }
 
 /// Encrypts a secret with the certificate `$certificate`, and applies it.
@@ -190,7 +190,7 @@ fn a_secret_of_another_cluster_rings_until_it_is_encrypted_again() -> Result<()>
     seal("other.crt")?;
     wait_until_firing(&world.discord, &cases)?;
     seal(&own)?;
-    check_and_record(&world.discord, &cases)
+    check_rings(&world.discord, &cases)
 }
 
 /// Starts CoreDNS with these plugins. `$1` is its port.
@@ -234,5 +234,5 @@ fn a_cluster_dns_whose_upstream_server_fails_rings() -> Result<()> {
     wait_until_firing(&world.discord, &cases)?;
     drop(failing);
     let _upstream = coredns(upstream_port, "whoami")?;
-    check_and_record(&world.discord, &cases)
+    check_rings(&world.discord, &cases)
 }

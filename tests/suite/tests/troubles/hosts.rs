@@ -14,7 +14,7 @@ use gjallarhorn_rig::process::{Program, Running};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
 use tempfile::TempDir;
 
-use super::{Case, check_and_record, wait_until_firing, wait_until_resolved};
+use super::{Case, check_rings, wait_until_firing, wait_until_resolved};
 
 /// Unpacking a package for the first time may need the network.
 const START: Duration = Duration::from_secs(300);
@@ -181,7 +181,7 @@ fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
         let query = format!("node_boot_time_seconds == {booted}");
         until("a scrape after the reboot", DEFAULT_TIMEOUT, || world.prometheus.value(&query).ok()?)?;
     }
-    check_and_record(&world.discord, &[STATES.as_slice(), &EVENTS].concat())
+    check_rings(&world.discord, &[STATES.as_slice(), &EVENTS].concat())
 }
 
 /// It drops what it scrapes, so its own metrics cannot tell that its disk is full.

@@ -1,14 +1,15 @@
-//! DNS, the line and the router of a house fail one after the other, then its websites, and at last the exporter that watches them: each
+//! DNS, the line and the gateway of a house fail one after the other, then its websites, and at last the exporter that watches them: each
 //! is one line on the phone, and ends.
 
 use gjallarhorn_rig::chain::{Exporter, Machine, Pace, World};
 use gjallarhorn_rig::home_network::{HomeNetwork, Part, ROUTER};
 use gjallarhorn_rig::peer::Package;
-use gjallarhorn_rig::place::temporary;
+use gjallarhorn_rig::place::{checkout, temporary};
 use gjallarhorn_rig::port_forward::PortForward;
 use gjallarhorn_rig::process::Running;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::runbook::yaml_block;
+use gjallarhorn_suite::tree;
 
 use super::*;
 
@@ -47,15 +48,15 @@ const PARTS: [(Part, Case); 3] = [
         Part::Dns,
         Case {
             trouble: "DNS down",
-            cause: "kills dnsmasq on the router",
-            line: "🟠 home: names are not resolved, the internet itself works. Restart the DNS server (router, Pi-hole)",
+            cause: "kills dnsmasq on the gateway",
+            line: "🟠 home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)",
         },
     ),
     (
         Part::Line,
         Case {
             trouble: "internet down",
-            cause: "cuts the link from the router to the internet",
+            cause: "cuts the link from the gateway to the internet",
             line: "🟠 home: no internet, nothing outside of the house answers. Check the modem, then call the provider",
         },
     ),
@@ -63,8 +64,8 @@ const PARTS: [(Part, Case); 3] = [
         Part::Router,
         Case {
             trouble: "internet down",
-            cause: "cuts the link from the host to the router",
-            line: "🟠 home: the router does not answer, nothing gets in or out. Restart it",
+            cause: "cuts the link from the host to the gateway",
+            line: "🟠 home: the gateway does not answer, nothing gets in or out. Restart it",
         },
     ),
 ];
@@ -128,15 +129,15 @@ fn only_the_part_that_is_down_rings() -> Result<()> {
     wait_until_firing(&world.discord, &[HOST_DOWN])?;
     home.host.shell("ip link set lo up")?;
     cases.extend([WRONG_NAME, HOST_DOWN]);
-    check_and_record(&world.discord, &cases)
+    check_rings(&world.discord, &cases)
 }
 
-/// With the configuration in the README of the role `house`.
+/// With the configuration in `docs/house.md`.
 #[test]
 #[ignore = "needs root, Prometheus, Alertmanager and postfix"]
 fn blackbox_exporter_gives_the_same_lines() -> Result<()> {
     let (mut home, mut websites) = start_home()?;
-    let page = tree::read(&checkout().join("exporters/house/README.md"))?;
+    let page = tree::read(&checkout().join("docs/house.md"))?;
     let folder = temporary()?;
     std::fs::write(folder.path().join("blackbox.yml"), yaml_block(&page, "modules:")?)?;
     let program = Package::unpack("prometheus-blackbox-exporter")?.file("bin/prometheus-blackbox-exporter");
@@ -150,5 +151,5 @@ fn blackbox_exporter_gives_the_same_lines() -> Result<()> {
     let job = yaml_block(&page, "scrape_configs:")?.replace("scrape_configs:\n", "").replace("192.168.1.1", ROUTER);
     world.prometheus.add_jobs(&job.replace("localhost:9115", &format!("127.0.0.1:{}", forward.port())))?;
     let cases = break_each(&mut home, &mut websites, &world, "probe_success")?;
-    check_and_record(&world.discord, &cases)
+    check_rings(&world.discord, &cases)
 }

@@ -5,7 +5,7 @@ use gjallarhorn_rig::chain::{Pace, World};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
 
 use super::hosts::Server;
-use super::{Case, check_and_record, wait_until_firing};
+use super::{Case, check_rings, wait_until_firing};
 
 /// The page, the series, and what follows it when all is well and with a trouble.
 const CHANGES: [(&str, &str, &str, &str, Case); 5] = [
@@ -84,5 +84,5 @@ fn each_trouble_is_one_line_on_the_phone() -> Result<()> {
     for (page, series, well, trouble, _) in CHANGES {
         server.report(page, series, trouble, well)?;
     }
-    check_and_record(&world.discord, &cases)
+    check_rings(&world.discord, &cases)
 }

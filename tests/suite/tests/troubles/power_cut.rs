@@ -82,5 +82,5 @@ fn a_power_cut_and_a_failing_disk_are_told_once_each() -> Result<()> {
     // It corrects the errors, and says so with the status 1.
     card.shell("umount mount && { e2fsck -fy disk || [ $? = 1 ]; }")?;
     card.mount()?;
-    check_and_record(phone, &[ON_BATTERY, UPS_SILENT, DISK_ERRORS])
+    check_rings(phone, &[ON_BATTERY, UPS_SILENT, DISK_ERRORS])
 }

@@ -81,5 +81,5 @@ fn a_wrong_clock_a_failed_service_and_a_lost_disk_ring_once_each() -> Result<()>
     guest.shell("timedatectl set-ntp true && systemctl restart photos")?;
     guest.scenario(&["push", "3"])?;
     guest.scenario(&["online", "tank", "3"])?;
-    check_and_record(&world.discord, &CASES)
+    check_rings(&world.discord, &CASES)
 }

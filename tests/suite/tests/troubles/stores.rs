@@ -37,5 +37,5 @@ fn a_store_that_is_down_and_a_missing_backup_ring_once_each() -> Result<()> {
     wait_until_resolved(&world.discord, &[STORE_DOWN])?;
     wait_until_firing(&world.discord, &[OVERDUE])?;
     velero.shell(BACKUP)?;
-    check_and_record(&world.discord, &[STORE_DOWN, OVERDUE])
+    check_rings(&world.discord, &[STORE_DOWN, OVERDUE])
 }

@@ -30,7 +30,7 @@ fn a_stopped_exporter_rings_once() -> Result<()> {
     drop(node_exporter);
     wait_until_firing(&world.discord, &[NODE_EXPORTER])?;
     let _restarted = start()?;
-    check_and_record(&world.discord, &[NODE_EXPORTER])
+    check_rings(&world.discord, &[NODE_EXPORTER])
 }
 
 #[test]
@@ -49,5 +49,5 @@ fn a_stopped_alertmanager_is_told_once_and_its_return_too() -> Result<()> {
     drop(alertmanager);
     wait_until_firing(&peer, &[ALERTMANAGER])?;
     let _restarted = Alertmanager::start_at(port, &router)?;
-    check_and_record(&peer, &[ALERTMANAGER])
+    check_rings(&peer, &[ALERTMANAGER])
 }
