@@ -21,6 +21,5 @@ pub mod promtool;
 pub mod quorum;
 pub mod runbook;
 pub mod trace;
-pub mod troubles;
 
 pub use gjallarhorn_xtask::{tree, webhook};

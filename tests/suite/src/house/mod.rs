@@ -4,6 +4,6 @@
 pub mod architecture;
 pub mod commands;
 pub mod graph;
-pub mod programs;
+pub mod links;
 
 pub use graph::{Graph, Package};
