@@ -9,12 +9,12 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
-use gjallarhorn_engine::{Timestamp, Zone};
-use jiff::tz::TimeZone;
 use rusqlite::{Connection, OpenFlags, Row};
 use serde_json::{Value, json};
 
 use crate::journal::FILE;
+// Released under these paths.
+pub use crate::time::{formatted, local, rfc3339, span, zone};
 
 /// The ledger cannot be read.
 #[derive(Debug, thiserror::Error)]
@@ -272,60 +272,6 @@ fn attempt_json(row: &Row<'_>) -> rusqlite::Result<Value> {
         "ended_ms": row.get::<_, Option<i64>>(5)?, "outcome": row.get::<_, Option<String>>(6)?,
         "detail": row.get::<_, Option<String>>(7)?, "message": row.get::<_, Option<String>>(8)?,
     }))
-}
-
-/// Transitions looked up ahead: with two a year, they reach from 1970 to 2080.
-const TRANSITIONS: usize = 220;
-/// The first day of 2025.
-const EARLIEST_PRESENT: Timestamp = Timestamp::from_secs(1_735_689_600);
-
-/// `2026-11-24 08:12:03`, local.
-#[must_use]
-pub fn local(at_ms: i64) -> String {
-    formatted(at_ms, "%Y-%m-%d %H:%M:%S")
-}
-
-/// A local time in the format of `strftime`.
-#[must_use]
-pub fn formatted(at_ms: i64, format: &str) -> String {
-    match jiff::Timestamp::from_millisecond(at_ms) {
-        Ok(at) => at.to_zoned_datetime(TimeZone::system()).strftime(format).to_string(),
-        Err(_) => format!("{at_ms} ms"),
-    }
-}
-
-/// `2026-11-24T08:12:03Z`, as webhooks write it.
-#[must_use]
-pub fn rfc3339(at_ms: i64) -> String {
-    jiff::Timestamp::from_millisecond(at_ms).map(|at| at.to_string()).unwrap_or_default()
-}
-
-/// This machine's zone, also for the time after its clock has been set.
-#[must_use]
-pub fn zone(now: Timestamp) -> Zone {
-    offsets(&TimeZone::system(), now)
-}
-
-/// The offsets of a zone. A machine without a battery boots in 1970, so `now` may be decades before the present.
-fn offsets(zone: &TimeZone, now: Timestamp) -> Zone {
-    let from = now.min(EARLIEST_PRESENT);
-    let Ok(start) = jiff::Timestamp::from_millisecond(from.0) else { return Zone::default() };
-    let first = (from, zone.to_offset(start).seconds());
-    let later = zone.following(start).take(TRANSITIONS);
-    let later = later.map(|change| (Timestamp(change.timestamp().as_millisecond()), change.offset().seconds()));
-    Zone { offsets: std::iter::once(first).chain(later).collect() }
-}
-
-/// `4 s`, `12 min`, `3 h`.
-#[must_use]
-pub fn span(ms: i64) -> String {
-    match ms {
-        ..=999 => "less than 1 s".into(),
-        1_000..=119_999 => format!("{} s", ms / 1000),
-        120_000..=7_199_999 => format!("{} min", ms / 60_000),
-        7_200_000..=172_799_999 => format!("{} h", ms / 3_600_000),
-        _ => format!("{} days", ms / 86_400_000),
-    }
 }
 
 #[cfg(test)]

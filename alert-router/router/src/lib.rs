@@ -22,5 +22,6 @@ pub mod secrets;
 pub mod serve;
 pub mod shared;
 pub mod targets;
+pub mod time;
 pub mod verbs;
 pub mod worker;

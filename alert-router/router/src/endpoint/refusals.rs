@@ -14,8 +14,8 @@ use tracing::warn;
 
 use super::arrivals::{Refused, Report};
 use super::{DEFAULT_SENDER, WebhookEndpoint};
-use crate::ledger::rfc3339;
 use crate::shared::Shared;
+use crate::time::rfc3339;
 
 /// The name of the alert.
 pub const ALERT: &str = "WebhooksRefused";

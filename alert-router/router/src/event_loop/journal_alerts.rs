@@ -8,7 +8,7 @@ use serde_json::json;
 
 use super::event_sender::QueuedEvent;
 use crate::journal::{JournalError, Loss};
-use crate::ledger::rfc3339;
+use crate::time::rfc3339;
 
 /// The sender's name of such a webhook.
 const SOURCE: &str = "gjallarhorn-router";

@@ -6,8 +6,9 @@ use std::path::Path;
 
 use rusqlite::{Connection, Row};
 
-use super::{LedgerError, formatted, open, span};
+use super::{LedgerError, open};
 use crate::targets::preview;
+use crate::time::{formatted, span};
 
 /// The newest rows that are looked through for one answer: months of a home, or a storm.
 const LOOKED_THROUGH: i64 = 100_000;

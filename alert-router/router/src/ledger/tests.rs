@@ -127,14 +127,3 @@ fn without_a_journal_it_says_so() {
     let directory = TempDir::new().expect("a directory");
     assert!(explain(directory.path(), "x").expect_err("absent").to_string().starts_with("there is no journal at "));
 }
-
-#[test]
-fn summer_time_is_known_whatever_the_clock_said_at_the_start() {
-    let berlin = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
-    let at = |text: &str| Timestamp(text.parse::<jiff::Timestamp>().unwrap().as_millisecond());
-    for start in ["1970-01-01T00:00:10Z", "2027-01-01T00:00:00Z", "2099-01-01T00:00:00Z"] {
-        let zone = offsets(&berlin, at(start));
-        let offset = |time| zone.offsets.iter().rfind(|(from, _)| *from <= at(time)).map(|(_, offset)| *offset);
-        assert_eq!(["2027-07-01T00:00:00Z", "2040-12-01T00:00:00Z"].map(offset), [Some(7200), Some(3600)], "{start}");
-    }
-}

@@ -7,8 +7,9 @@ use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::http::Head;
 
 use super::{escape, frame, runbooks};
+use crate::ledger::LedgerError;
 use crate::ledger::history::{Episode, Frequent, Standing, episodes, frequent};
-use crate::ledger::{LedgerError, formatted};
+use crate::time::formatted;
 
 const PATH: &str = "/history";
 /// Episodes on one page.

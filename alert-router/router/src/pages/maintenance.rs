@@ -16,8 +16,8 @@ use crate::config::Endpoint;
 use crate::endpoint::auth::Authentication;
 use crate::endpoint::maintenance::is_host;
 use crate::event_loop::EventSender;
-use crate::ledger::formatted;
 use crate::shared::Shared;
+use crate::time::formatted;
 
 /// The path of the list. The host and the minutes follow it.
 pub const PATH: &str = "/maintenance";

@@ -116,7 +116,7 @@ pub fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> Stri
 /// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.
 #[must_use]
 pub fn ago(duration: std::time::Duration) -> String {
-    crate::ledger::span(i64::try_from(duration.as_millis()).unwrap_or(i64::MAX))
+    crate::time::span(i64::try_from(duration.as_millis()).unwrap_or(i64::MAX))
 }
 
 #[cfg(test)]

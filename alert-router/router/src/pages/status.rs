@@ -8,9 +8,9 @@ use gjallarhorn_service::http::Head;
 use super::problems::Problem;
 use super::wall::cards::{commands, facts_about};
 use super::{AGAIN, ago, close, escape, frame, senders};
-use crate::ledger::formatted;
 use crate::serve::metrics_page;
 use crate::shared::Shared;
+use crate::time::formatted;
 
 /// Lines on the page; a storm has more than anybody reads.
 const SHOWN: usize = 20;

@@ -14,12 +14,12 @@ use crate::journal::load::StoredRateLimit;
 use crate::journal::retention::Keep;
 use crate::journal::writer::Note;
 use crate::journal::{Entry, JournalError, StoredState, Writer};
-use crate::ledger;
 use crate::metrics::Metrics;
 use crate::pages::actions;
 use crate::pages::signed::Key;
 use crate::replay::Replay;
 use crate::shared::Shared;
+use crate::time;
 
 /// How long the start waits until the journal is read.
 const LOAD_TIMEOUT: Duration = Duration::from_secs(30);
@@ -82,7 +82,7 @@ fn log_time_zone() {
 /// A condition that cannot be read; [`config::check`] has found it before.
 pub fn policy(config: &Config) -> Result<Policy> {
     let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
-    Ok(Policy { action_links: action_links(config), ..config::policy(config, ledger::zone(now))? })
+    Ok(Policy { action_links: action_links(config), ..config::policy(config, time::zone(now))? })
 }
 
 /// How messages get links to act on an alert, if phones can reach the router. Without a key there are none.

@@ -4,9 +4,9 @@ use gjallarhorn_engine::{FiringGroup, Severity, Suppression, Timestamp};
 
 use super::tiles::State;
 use super::view::{LONGEST_NAME, SHOWN, icon, more};
-use crate::ledger::formatted;
 use crate::pages::problems::{Problem, without_mark};
 use crate::pages::{ago, close, escape, runbooks};
+use crate::time::formatted;
 
 /// The most cards that list their consequences, so that the page stays small in a storm.
 const DETAILED: usize = 10;

@@ -15,7 +15,7 @@ use super::prometheus::Prometheus;
 use super::tiles::{Series, State, Tile, queries, tiles};
 use super::view::{View, render};
 use super::{POLICY, page};
-use crate::ledger::formatted;
+use crate::time::formatted;
 
 /// The labels that choose a tile or its state.
 const LABELS: &[&str] =

@@ -4,9 +4,9 @@ use gjallarhorn_engine::{FiringGroup, Timestamp};
 
 use super::cards::{self, cards};
 use super::tiles::{Fact, Kind, State, Tile};
-use crate::ledger::{formatted, span};
 use crate::pages::escape;
 use crate::pages::problems::{Problem, problems};
+use crate::time::{formatted, span};
 
 /// The most alerts and tiles on the page.
 pub(super) const SHOWN: usize = 50;

@@ -9,9 +9,9 @@ use gjallarhorn_engine::{DiscordMessage, Embed, MailMessage, Timestamp};
 use gjallarhorn_service::http::Head;
 
 use super::messages::Message;
-use crate::ledger::{local, span};
 use crate::pages::{AGAIN, actions, ago, escape, frame};
 use crate::shared::Shared;
+use crate::time::{local, span};
 
 /// The page.
 #[must_use]
