@@ -14,6 +14,11 @@ pub fn local(at_ms: i64) -> String {
     formatted(at_ms, "%Y-%m-%d %H:%M:%S")
 }
 
+/// `08:12`, local.
+pub(crate) fn time_of_day(at: &Timestamp) -> String {
+    formatted(at.0, "%H:%M")
+}
+
 /// A local time in the format of `strftime`.
 #[must_use]
 pub fn formatted(at_ms: i64, format: &str) -> String {

@@ -14,6 +14,8 @@ use tempfile::TempDir;
 
 #[path = "serve/guards.rs"]
 mod guards;
+#[path = "serve/hostile.rs"]
+mod hostile;
 #[path = "serve/refused.rs"]
 mod refused;
 #[path = "serve/unknown.rs"]

@@ -1,6 +1,6 @@
-//! Escapes text for Discord and HTML. Attackers may control it, for example the name of a pod or device.
+//! Escapes text for Discord. Attackers may control it, for example the name of a pod or device.
 //!
-//! For Discord everything is escaped that would mention, link or format, with as few characters as possible, because a push
+//! Everything is escaped that would mention, link or format, with as few characters as possible, because a push
 //! notification shows them. Harmless text such as `snake_case` and `a < b` is not changed.
 
 /// Escapes text for Discord, so that it contains no mention, link, emoji, time stamp or formatting.
@@ -108,22 +108,6 @@ fn code(text: &str) -> String {
     chars.iter().enumerate().map(whole).collect()
 }
 
-/// Escapes text for HTML elements and quoted attributes.
-pub(super) fn html(text: &str) -> String {
-    let mut safe = String::with_capacity(text.len() + 16);
-    for char in text.chars() {
-        match char {
-            '&' => safe.push_str("&amp;"),
-            '<' => safe.push_str("&lt;"),
-            '>' => safe.push_str("&gt;"),
-            '"' => safe.push_str("&quot;"),
-            '\'' => safe.push_str("&#39;"),
-            _ => safe.push(char),
-        }
-    }
-    safe
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -169,10 +153,5 @@ mod tests {
         );
         assert_eq!(discord_with_code("open `quote"), "open \\`quote");
         assert_eq!(discord_with_code("``x``"), "\\`\\`x\\`\\`");
-    }
-
-    #[test]
-    fn html_is_escaped() {
-        assert_eq!(html(r#"<a href="x" b='y'>&"#), "&lt;a href=&quot;x&quot; b=&#39;y&#39;&gt;&amp;");
     }
 }

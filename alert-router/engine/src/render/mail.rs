@@ -1,8 +1,9 @@
 //! Renders the content as a mail: plain text and HTML with the same facts in the same order.
 
+use askama::Template;
+
 use super::content::Content;
 use super::discord;
-use super::escape::html as escape;
 use super::message::{Importance, MailMessage};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::Severity;
@@ -15,22 +16,13 @@ const MAX_SUBJECT: usize = 78;
 /// The most alerts in the text. A mail reader on a phone cannot show thousands of list items; the attached file contains all.
 const MAX_ALERTS: usize = 50;
 
-/// Mail readers without support for `prefers-color-scheme` show the light colours.
-const STYLE: &str = "body{margin:0;padding:12px;font:16px/1.45 -apple-system,'Segoe UI',Roboto,sans-serif;\
-color:#1c1c1e;background:#ffffff;word-break:break-word}\
-main{max-width:600px;margin:0 auto}h1{font-size:18px;margin:0 0 12px;padding-left:10px}\
-p,ul,table{margin:0 0 12px}ul{padding-left:18px}td{padding:0 10px 4px 0;vertical-align:top}\
-code{font:14px monospace;background:#f0f0f2;padding:1px 4px}a{color:#0b57d0}footer,td:first-child{color:#6b6b70}\
-@media(prefers-color-scheme:dark){body{color:#f2f2f7;background:#1c1c1e}code{background:#2c2c2e}a{color:#8ab4f8}\
-footer,td:first-child{color:#a0a0a6}}";
-
 /// Renders the mail.
 pub(super) fn render(content: &Content, notification: &Notification) -> MailMessage {
     let thread_root = content.thread_root.iter().filter(|root| **root != notification.seed);
     MailMessage {
         subject: cut(&content.subject, MAX_SUBJECT),
         text: text(content),
-        html: html(content),
+        html: Html { content }.to_string(),
         message_id_seed: notification.seed.clone(),
         references_seed: thread_root.cloned().collect(),
         importance: importance(notification, content),
@@ -106,31 +98,10 @@ fn timeline(content: &Content) -> Vec<(String, String)> {
 }
 
 /// The HTML part: one column without images or scripts, readable at a width of 320 px and in dark mode.
-fn html(content: &Content) -> String {
-    let mut page = format!(
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\
-         <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\
-         <meta name=\"color-scheme\" content=\"light dark\"><title>{}</title><style>{STYLE}</style></head>\n<body>\n",
-        escape(&content.subject)
-    );
-    page.push_str(&preheader(content));
-    page.push_str(&format!(
-        "<main>\n<h1 style=\"border-left:6px solid {}\">{}</h1>\n",
-        color(content),
-        escape(&content.line)
-    ));
-    for part in [sentences(content), alerts(content), table(&facts(content)), table(&timeline(content)), links(content)]
-    {
-        page.push_str(&part);
-    }
-    page.push_str(&format!("<footer>{}</footer>\n</main>\n</body></html>\n", escape(&content.footer)));
-    page
-}
-
-/// The text that mail readers show beside the subject in their list. It has the severity and state, which the subject leaves out
-/// so that it stays the same.
-fn preheader(content: &Content) -> String {
-    format!("<div style=\"display:none;max-height:0;overflow:hidden\">{}</div>\n", escape(&content.line))
+#[derive(Template)]
+#[template(path = "render/mail.html")]
+struct Html<'a> {
+    content: &'a Content,
 }
 
 const fn color(content: &Content) -> &'static str {
@@ -143,58 +114,8 @@ const fn color(content: &Content) -> &'static str {
     }
 }
 
-fn sentences(content: &Content) -> String {
-    let mut text = String::new();
-    for sentence in content.note.iter().chain(&content.description) {
-        text.push_str(&format!("<p>{}</p>\n", with_code(sentence)));
-    }
-    if let Some(action) = &content.action {
-        text.push_str(&format!("<p><strong>Do:</strong> {}</p>\n", with_code(action)));
-    }
-    text
-}
-
-/// Turns text in backticks into code elements. A backtick without a partner is shown as it is.
-fn with_code(text: &str) -> String {
+/// The parts of a text: every second one was in backticks. If a backtick has no partner, the text is one part.
+fn code_parts(text: &str) -> Vec<&str> {
     let parts: Vec<&str> = text.split('`').collect();
-    let closed = parts.len() % 2 == 1;
-    let part = |(at, part): (usize, &&str)| match at % 2 {
-        1 if closed => format!("<code>{}</code>", escape(part)),
-        1 => format!("`{}", escape(part)),
-        _ if at > 0 && !closed => format!("`{}", escape(part)),
-        _ => escape(part),
-    };
-    parts.iter().enumerate().map(part).collect()
-}
-
-fn alerts(content: &Content) -> String {
-    let mut text = String::new();
-    if content.alerts.len() > 0 {
-        text.push_str("<ul>\n");
-        for line in listed(content) {
-            text.push_str(&format!("<li>{}</li>\n", escape(line)));
-        }
-        text.push_str("</ul>\n");
-    }
-    for sentence in unlisted(content).iter().chain(&content.omissions) {
-        text.push_str(&format!("<p>{}</p>\n", escape(sentence)));
-    }
-    text
-}
-
-fn table(rows: &[(String, String)]) -> String {
-    if rows.is_empty() {
-        return String::new();
-    }
-    let row =
-        |(name, value): &(String, String)| format!("<tr><td>{}</td><td>{}</td></tr>\n", escape(name), escape(value));
-    format!("<table role=\"presentation\">\n{}</table>\n", rows.iter().map(row).collect::<String>())
-}
-
-fn links(content: &Content) -> String {
-    if content.links.is_empty() {
-        return String::new();
-    }
-    let links = content.links.iter().map(|link| format!("<a href=\"{}\">{}</a>", escape(&link.url), link.label));
-    format!("<p>{}</p>\n", links.collect::<Vec<_>>().join(" · "))
+    if parts.len() % 2 == 1 { parts } else { vec![text] }
 }

@@ -1,7 +1,8 @@
 //! Renders notifications, and the groups that fire for the status page.
 //!
 //! `content` collects the content as plain text, `line` makes the first line, which a phone shows. `discord` and `mail` make
-//! the messages, within the limits of each; a push notification is a title and plain text. All text is escaped by `escape`.
+//! the messages, within the limits of each; a push notification is a title and plain text. `escape` escapes text for Discord, and the
+//! template `mail.html` for a mail.
 
 mod consequences;
 mod content;

@@ -92,17 +92,13 @@ impl Access {
         format!("{COOKIE}={value}; Path={prefix}/; Max-Age={seconds}; HttpOnly; SameSite=Lax{secure}").try_into().ok()
     }
 
-    /// A form with one button. Its hidden field keeps the pages of other sites from pressing it: over plain HTTP, browsers do not say
+    /// The hidden field of a form. It keeps the pages of other sites from pressing the button: over plain HTTP, browsers do not say
     /// where a request comes from.
-    #[must_use]
-    pub fn button(&self, label: &str) -> String {
-        let ticket = self.ticket("form", FORM);
-        format!(
-            "<form method=\"post\"><input type=\"hidden\" name=\"form\" value=\"{ticket}\"><button>{label}</button></form>"
-        )
+    pub(super) fn form_ticket(&self) -> String {
+        self.ticket("form", FORM)
     }
 
-    /// Whether a person who may do so has pressed a [`Access::button`].
+    /// Whether a person who may do so has pressed the button of one of our forms.
     #[must_use]
     pub fn is_pressed(&self, request: &Request) -> bool {
         self.is_logged_in(&request.head) && field(request, "form").is_some_and(|ticket| self.is_valid("form", ticket))

@@ -7,8 +7,9 @@ use anyhow::{Context as _, Result, ensure};
 use gjallarhorn_engine::{Action, ActionLinks, Event, FiringGroup, GroupId, Suppression, Timestamp};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
+use super::notice::Notice;
 use super::signed::{self, Key};
-use super::{ago, close, escape};
+use super::{ago, close};
 use crate::alertmanagers::Alertmanagers;
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
@@ -79,7 +80,6 @@ impl Actions {
         match self.group(&request.head) {
             Ok((wish, group)) => {
                 let label = if wish.action == Action::Close { close::BUTTON } else { wish.action.label() };
-                let form = format!("<form method=\"post\"><button>{label}</button></form>");
                 let effect = match wish.action {
                     Action::Close => &close::effect(&group),
                     Action::Acknowledge => {
@@ -87,7 +87,7 @@ impl Actions {
                     }
                     Action::Silence => "Alertmanager sends nothing about this for 4 hours.",
                 };
-                answer(200, wish.action.label(), &format!("<h1>{}</h1><p>{effect}</p>{form}", escape(&group.line)))
+                answer(200, wish.action.label(), &Notice { button: Some(label), ..Notice::new(&group.line, effect) })
             }
             Err(answer) => answer,
         }
@@ -99,15 +99,21 @@ impl Actions {
             Err(answer) => return answer,
         };
         match wish.action {
-            Action::Acknowledge if group.acknowledged => answer(200, "Noted", "<h1>Somebody is on it already</h1>"),
+            Action::Acknowledge if group.acknowledged => {
+                answer(200, "Noted", &Notice::new("Somebody is on it already", ""))
+            }
             Action::Acknowledge => {
                 let event = Event::Acknowledged { group: wish.group };
-                self.submit(event, answer(200, "Noted", "<h1>Noted. There are no reminders for a day</h1>")).await
+                self.submit(event, answer(200, "Noted", &Notice::new("Noted. There are no reminders for a day", "")))
+                    .await
             }
             Action::Silence => self.silence(&group).await,
             Action::Close => {
-                self.submit(Event::Removed { group: wish.group }, answer(200, "Closed", "<h1>Closed as removed</h1>"))
-                    .await
+                self.submit(
+                    Event::Removed { group: wish.group },
+                    answer(200, "Closed", &Notice::new("Closed as removed", "")),
+                )
+                .await
             }
         }
     }
@@ -117,16 +123,15 @@ impl Actions {
         if let Some(Suppression::Silenced(until)) = group.suppression
             && until > now
         {
-            let text = format!("<h1>This is silenced already, for another {}</h1>", ago(until.since(now)));
-            return answer(200, "Silenced", &text);
+            let text = format!("This is silenced already, for another {}", ago(until.since(now)));
+            return answer(200, "Silenced", &Notice::new(&text, ""));
         }
         let until = now.after(SILENCE);
         if let Err(error) = self.silence_in_alertmanager(group, until).await {
-            let text = format!("<h1>This was not silenced</h1><p>{}</p>", escape(&format!("{error:#}")));
-            return answer(502, "Not silenced", &text);
+            return answer(502, "Not silenced", &Notice::new("This was not silenced", &format!("{error:#}")));
         }
         let event = Event::Suppressed { group: group.id.clone(), suppression: Some(Suppression::Silenced(until)) };
-        self.submit(event, answer(200, "Silenced", "<h1>Silenced for 4 hours</h1>")).await
+        self.submit(event, answer(200, "Silenced", &Notice::new("Silenced for 4 hours", ""))).await
     }
 
     /// One silence for each alert. The labels that they share would also match alerts that nobody has seen.
@@ -155,26 +160,26 @@ impl Actions {
     async fn submit(&self, event: Event, done: Answer) -> Answer {
         match self.events.submit(event, Vec::new()).await {
             Ok(_) => done,
-            Err(error) => answer(503, "Not noted", &format!("<h1>{}</h1>", escape(&error.to_string()))),
+            Err(error) => answer(503, "Not noted", &Notice::new(&error.to_string(), "")),
         }
     }
 
     /// The group of a valid link, if it still fires; otherwise a page that says why nothing can be done.
     fn group(&self, head: &Head) -> Result<(Wish, FiringGroup), Answer> {
         if head.path() == EXAMPLE {
-            let text = "<h1>This button works only in the message</h1><p>Press it in Discord, the mail or ntfy.</p>";
+            let text = &Notice::new("This button works only in the message", "Press it in Discord, the mail or ntfy.");
             return Err(answer(403, "Only an example", text));
         }
         let Some(wish) = self.parse(head.path()) else {
-            let text = "<h1>This link is not valid any more</h1><p>Use that of a newer message.</p>";
+            let text = &Notice::new("This link is not valid any more", "Use that of a newer message.");
             return Err(answer(403, "Not valid", text));
         };
         let groups = self.shared.engine().firing_groups();
         let group = groups.into_iter().find(|group| group.id == wish.group && group.episode == wish.episode);
-        let over = || answer(200, "Over", "<h1>This alert is closed</h1><p>Its message and the history say why.</p>");
+        let over = || answer(200, "Over", &Notice::new("This alert is closed", "Its message and the history say why."));
         let group = group.ok_or_else(over)?;
         if wish.action == Action::Close && group.unknown_alerts == 0 {
-            return Err(answer(409, "Nothing to close", close::NOTHING));
+            return Err(answer(409, "Nothing to close", &close::nothing()));
         }
         Ok((wish, group))
     }
@@ -188,6 +193,6 @@ impl Actions {
     }
 }
 
-fn answer(status: u16, title: &str, body: &str) -> Answer {
-    signed::answer(status, title, PATH, None, body)
+fn answer(status: u16, title: &str, notice: &Notice<'_>) -> Answer {
+    signed::answer(status, title, PATH, None, &notice.to_string())
 }

@@ -7,8 +7,9 @@ use std::sync::Arc;
 use gjallarhorn_engine::{Event, FiringGroup};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
+use super::notice::Notice;
 use super::problems::without_mark;
-use super::{Controls, back_to_wall, escape, redirect, signed};
+use super::{Controls, back_to_wall, redirect, signed};
 use crate::event_loop::Stored;
 
 /// The path of the page.
@@ -39,7 +40,7 @@ pub fn path(group: &FiringGroup) -> Option<String> {
     (group.unknown_alerts > 0).then(|| format!("{PATH}/{}/{}", group.id.0, group.episode))
 }
 
-/// What closing does to a group, as HTML.
+/// What closing does to a group.
 pub(super) fn effect(group: &FiringGroup) -> String {
     let which = if group.unknown_since.is_some() {
         ""
@@ -55,17 +56,19 @@ pub(super) fn effect(group: &FiringGroup) -> String {
 fn find(controls: &Controls, head: &Head) -> Result<FiringGroup, Answer> {
     let groups = controls.shared.engine().firing_groups();
     let found = groups.into_iter().find(|group| path(group).is_some_and(|path| path == head.path()));
-    found.ok_or_else(|| answer(409, NOTHING, head))
+    found.ok_or_else(|| answer(409, &nothing(), head))
 }
 
 /// The page for a group without unknown alerts.
-pub(super) const NOTHING: &str = "<h1>There is nothing to close</h1><p>The alert has ended, or its data is back.</p>";
+pub(super) fn nothing() -> Notice<'static> {
+    Notice::new("There is nothing to close", "The alert has ended, or its data is back.")
+}
 
 fn show(controls: &Controls, head: &Head) -> Answer {
     match controls.access.page(head).and_then(|()| find(controls, head)) {
         Ok(group) => {
-            let button = controls.access.button(BUTTON);
-            answer(200, &format!("<h1>{}</h1><p>{}</p>{button}", escape(without_mark(&group)), effect(&group)), head)
+            let (button, ticket) = (Some(BUTTON), Some(controls.access.form_ticket()));
+            answer(200, &Notice { button, ticket, ..Notice::new(without_mark(&group), &effect(&group)) }, head)
         }
         Err(answer) => answer,
     }
@@ -74,7 +77,7 @@ fn show(controls: &Controls, head: &Head) -> Answer {
 async fn press(controls: Arc<Controls>, request: Request) -> Answer {
     let head = &request.head;
     if !controls.access.is_pressed(&request) {
-        return answer(403, "<h1>This page is not valid any more</h1><p>Open it again.</p>", head);
+        return answer(403, &Notice::new("This page is not valid any more", "Open it again."), head);
     }
     let group = match find(&controls, head) {
         Ok(group) => group,
@@ -82,7 +85,7 @@ async fn press(controls: Arc<Controls>, request: Request) -> Answer {
     };
     match close(&controls, &group).await {
         Ok(()) => redirect(if back_to_wall(head).is_some() { "/wall" } else { "/" }),
-        Err(reason) => answer(503, &format!("<h1>{}</h1>", escape(&reason)), head),
+        Err(reason) => answer(503, &Notice::new(&reason, ""), head),
     }
 }
 
@@ -145,6 +148,6 @@ fn list(groups: &[&FiringGroup]) -> String {
     text
 }
 
-fn answer(status: u16, body: &str, head: &Head) -> Answer {
-    signed::answer(status, "Close an alert", PATH, back_to_wall(head), body)
+fn answer(status: u16, notice: &Notice<'_>, head: &Head) -> Answer {
+    signed::answer(status, "Close an alert", PATH, back_to_wall(head), &notice.to_string())
 }

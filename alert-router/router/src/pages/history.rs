@@ -1,12 +1,12 @@
 //! The page `/history`: what happened, when it was sent, and which alerts fire most often.
 
-use std::fmt::Write as _;
 use std::path::Path;
 
+use askama::Template;
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::http::Head;
 
-use super::{escape, frame, runbooks};
+use super::{frame, runbooks};
 use crate::ledger::LedgerError;
 use crate::ledger::history::{Episode, Frequent, Standing, episodes, frequent};
 use crate::time::formatted;
@@ -27,68 +27,44 @@ pub fn page(directory: &Path, head: &Head, now: Timestamp) -> Result<String, Led
     Ok(render(&episodes, &frequent))
 }
 
-/// Renders the page. One episode more than [`SHOWN`] means that there are older ones.
-fn render(episodes: &[Episode], frequent: &[Frequent]) -> String {
-    let mut body = format!("<h1>What happened</h1>{}", noisy(frequent));
-    if episodes.is_empty() {
-        body.push_str("<p class=\"empty\">No alert has fired yet.</p>");
-    }
-    let shown = &episodes[..episodes.len().min(SHOWN)];
-    let day = |episode: &Episode| formatted(episode.at_ms, "%A, %-d %B");
-    for episodes in shown.chunk_by(|one, other| day(one) == day(other)) {
-        let lines: String = episodes.iter().map(line).collect();
-        let _ = write!(body, "<h2>{}</h2><ul class=\"wrong\">{lines}</ul>", day(&episodes[0]));
-    }
-    if let Some(last) = shown.last().filter(|_| episodes.len() > SHOWN) {
-        let _ = write!(body, "<p class=\"soft\"><a href=\"{PATH}?before={}\">Older</a></p>", last.seq);
-    }
-    frame("What happened", PATH, None, &body)
+#[derive(Template)]
+#[template(path = "pages/history.html")]
+struct Page<'a> {
+    /// The alerts that fired more than once.
+    frequent: Vec<&'a Frequent>,
+    days: Vec<&'a [Episode]>,
+    /// Where the next page begins.
+    older: Option<i64>,
 }
 
-fn line(episode: &Episode) -> String {
-    let time = |at_ms| formatted(at_ms, "%H:%M");
-    let message = |message: &crate::ledger::history::Message| {
-        format!("<li>{} {}</li>", time(message.at_ms), escape(&message.text))
+/// Renders the page. One episode more than [`SHOWN`] means that there are older ones.
+fn render(episodes: &[Episode], frequent: &[Frequent]) -> String {
+    let shown = &episodes[..episodes.len().min(SHOWN)];
+    let page = Page {
+        frequent: frequent.iter().filter(|one| one.count > 1).collect(),
+        days: shown.chunk_by(|one, other| day(one) == day(other)).collect(),
+        older: shown.last().filter(|_| episodes.len() > SHOWN).map(|last| last.seq),
     };
-    let mut messages: String = episode.timeline().into_iter().map(message).collect();
-    messages.extend(episode.messages.is_empty().then_some("<li>No message was sent.</li>"));
-    let (mark, class) = match episode.standing {
+    frame("What happened", PATH, None, &page.to_string())
+}
+
+fn day(episode: &Episode) -> String {
+    formatted(episode.at_ms, "%A, %-d %B")
+}
+
+fn time(at_ms: &i64) -> String {
+    formatted(*at_ms, "%H:%M")
+}
+
+/// The symbol of an episode, and the class of its duration.
+fn mark(episode: &Episode) -> (&'static str, &'static str) {
+    match episode.standing {
         _ if episode.is_maintenance() => ("🔧", "soft"),
         Standing::Firing => ("🔔", "bad"),
         Standing::Unknown => ("❔", "unknown"),
         Standing::Over => ("✅", "good"),
         Standing::Removed | Standing::NoLongerReported => ("⚪", "soft"),
-    };
-    let names: Vec<String> = episode.alerts.iter().map(|name| rule(name)).collect();
-    let names = if names.is_empty() { String::new() } else { format!("<p class=\"soft\">{}</p>", names.join(", ")) };
-    format!(
-        "<li><details><summary>{mark} {} {} <small class=\"{class}\">{}</small></summary><ul>{messages}</ul>{names}</details>",
-        time(episode.at_ms),
-        escape(&episode.text),
-        episode.duration(),
-    )
-}
-
-/// The name of a rule, with a link to its runbook if there is one here.
-fn rule(name: &str) -> String {
-    match runbooks::path(name) {
-        Some(path) => format!("<a href=\"{}\">{}</a>", escape(&path), escape(name)),
-        None => escape(name),
     }
-}
-
-/// The alerts that fired more than once.
-fn noisy(frequent: &[Frequent]) -> String {
-    let Some(first) = frequent.first().filter(|first| first.count > 1) else { return String::new() };
-    let row = |one: &Frequent| format!("<li>{} times {}</li>", one.count, rule(&one.name));
-    let rows: String = frequent.iter().filter(|one| one.count > 1).map(row).collect();
-    format!(
-        "<ul class=\"wrong\"><li><details><summary>Most frequent in the last seven days: {}, {} times</summary>\
-         <ul>{rows}</ul><p class=\"soft\">Does one fire without need? Change the rule of this name in Prometheus, or give it \
-         a route of its own in the router's configuration, without your phone among the targets.</p></details></ul>",
-        escape(&first.name),
-        first.count
-    )
 }
 
 #[cfg(test)]
@@ -113,7 +89,7 @@ mod tests {
     fn a_page_is_bounded_and_leads_to_the_next() {
         let many: Vec<Episode> = (0..=30).rev().map(|seq| episode(seq, "odin: <script>")).collect();
         let page = render(&many, &[Frequent { name: "NodeSwapOn".into(), count: 41 }]);
-        assert_eq!(page.matches("odin: &lt;script&gt; <small class=\"good\">15 min</small>").count(), SHOWN);
+        assert_eq!(page.matches("odin: &#60;script&#62; <small class=\"good\">15 min</small>").count(), SHOWN);
         assert!(page.contains("<a href=\"/history?before=1\">Older</a>") && !page.contains("<script"));
         assert!(page.contains("<li>41 times <a href=\"/runbooks/NodeSwapOn\">NodeSwapOn</a></li>"));
         assert!(!render(&many[..SHOWN], &[]).contains("Older"));

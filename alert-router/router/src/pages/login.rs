@@ -6,6 +6,7 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use askama::Template;
 use gjallarhorn_service::http::{Answer, Head, Request, Route, header};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use subtle::ConstantTimeEq as _;
@@ -90,7 +91,7 @@ impl Login {
     }
 
     fn show(&self, head: &Head) -> Answer {
-        if self.access.is_logged_in(head) { redirect(&next(head)) } else { page(200, "", "", head) }
+        if self.access.is_logged_in(head) { redirect(&next(head)) } else { page(200, "", head) }
     }
 
     /// A key of the page adds a digit or deletes one. The last digit logs in.
@@ -102,7 +103,7 @@ impl Login {
             typed.pop();
         }
         if key != "enter" && typed.len() < DIGITS {
-            return page(200, &typed, "", head);
+            return page(200, &typed, head);
         }
         let is_right = redeem(&mut self.code(), &typed, Instant::now());
         match self.access.cookie(head).filter(|_| is_right) {
@@ -110,7 +111,7 @@ impl Login {
                 info!(peer = %head.peer.ip(), "a browser has logged in");
                 redirect(&next(head)).with(header::SET_COOKIE, cookie)
             }
-            None => page(403, "", "<p class=\"bad\">This code is wrong, used or too old.</p>", head),
+            None => page(403, "", head),
         }
     }
 }
@@ -121,16 +122,15 @@ fn next(head: &Head) -> String {
     format!("/{path}{}", head.uri.query().map(|query| format!("?{query}")).unwrap_or_default())
 }
 
-fn page(status: u16, typed: &str, error: &str, head: &Head) -> Answer {
-    let key = |digit| format!("<button name=\"key\" value=\"{digit}\">{digit}</button>");
-    let keys: String = (1..=9).chain([0]).map(key).collect();
-    // The key Enter presses the first button.
-    let body = format!(
-        "<form method=\"post\" class=\"login\"><div><h1>Log in</h1>{error}<p>To mute alerts, this browser needs a code, once. Run this \
-         on the router's machine:</p><p><code>sudo gjallarhorn-router login</code></p>\
-         <input name=\"code\" value=\"{typed}\" aria-label=\"Code\" placeholder=\"Code\" inputmode=\"numeric\" autocomplete=\"off\">\
-         <button>Log in</button></div><div class=\"keys\">{keys}<button name=\"key\" value=\"back\">Delete</button></div></form>"
-    );
+#[derive(Template)]
+#[template(path = "pages/login.html")]
+struct Page<'a> {
+    typed: &'a str,
+    is_refused: bool,
+}
+
+fn page(status: u16, typed: &str, head: &Head) -> Answer {
+    let body = Page { typed, is_refused: status == 403 }.to_string();
     signed::answer(status, "Log in", PATH, super::back_to_wall(head), &body)
 }
 

@@ -6,18 +6,19 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
+use askama::Template;
 use gjallarhorn_engine::{Event, Timestamp};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
+use super::notice::Notice;
 use super::signed::Key;
 use super::wall::prometheus::Prometheus;
-use super::{Controls, back_to_wall, escape, redirect, signed};
+use super::{Controls, back_to_wall, redirect, signed};
 use crate::config::Endpoint;
 use crate::endpoint::auth::Authentication;
 use crate::endpoint::maintenance::is_host;
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
-use crate::time::formatted;
 
 /// The path of the list. The host and the minutes follow it.
 pub const PATH: &str = "/maintenance";
@@ -61,7 +62,7 @@ async fn run(controls: Arc<Controls>, request: Request) -> Answer {
     match controls.events.submit(Event::Maintenance { host, until }, Vec::new()).await {
         // The page that follows shows it.
         Ok(_) => redirect(if back_to_wall(head).is_some() { "/wall" } else { PATH }),
-        Err(error) => answer(503, &format!("<h1>{}</h1>", escape(&error.to_string())), head),
+        Err(error) => answer(503, &Notice::new(&error.to_string(), ""), head),
     }
 }
 
@@ -69,32 +70,22 @@ async fn run(controls: Arc<Controls>, request: Request) -> Answer {
 async fn list(controls: &Controls, head: &Head) -> Answer {
     let known = controls.hosts().await;
     let typed = head.query_decoded("host").map(|host| host.trim().to_owned());
-    let error = typed
-        .as_ref()
-        .filter(|host| !is_host(host))
-        .map_or("", |_| "<p class=\"bad\">The name of a host has only letters, digits and <code>-_.:</code></p>");
+    let is_typed_wrong = typed.as_ref().is_some_and(|host| !is_host(host));
     let mut hosts: BTreeMap<String, Option<Timestamp>> =
         known.names.into_iter().chain(typed).map(|host| (host, None)).collect();
     let now = controls.shared.clock.now();
     hosts.extend(controls.shared.engine().maintenance(now).map(|(host, until)| (host.to_owned(), Some(until))));
     hosts.retain(|host, _| is_host(host));
-    let rows: String = hosts.iter().map(|(host, until)| row(host, *until, from(head))).collect();
-    let body = format!(
-        "<h1>Maintenance</h1><p>While you work on a host, there are no messages about it. What is still wrong at the end is sent in \
-         one message.</p>{error}{rows}\
-         <form action=\"{PATH}\"><input name=\"host\" aria-label=\"Another host\" placeholder=\"Another host\" required maxlength=\"253\" \
-         autocapitalize=\"none\"><button>Next</button></form>"
-    );
-    answer(200, &body, head)
+    answer(200, &List { hosts, is_typed_wrong, from: from(head) }, head)
 }
 
-fn row(host: &str, until: Option<Timestamp>, from: &str) -> String {
-    let host = escape(host);
-    let link = |minutes: u64, label: &str| format!("<a href=\"{PATH}/{host}/{minutes}{from}\">{label}</a>");
-    let times: String = TIMES.iter().map(|minutes| link(*minutes, &words(*minutes))).collect();
-    let state = until.map(|until| format!(" until {}", formatted(until.0, "%H:%M"))).unwrap_or_default();
-    let end = until.map(|_| link(0, "End now")).unwrap_or_default();
-    format!("<section class=\"host\"><span><b>{host}</b>{state}</span><p class=\"buttons\">{times}{end}</p></section>")
+#[derive(Template)]
+#[template(path = "pages/maintenance.html")]
+struct List {
+    /// With the end of their maintenance.
+    hosts: BTreeMap<String, Option<Timestamp>>,
+    is_typed_wrong: bool,
+    from: &'static str,
 }
 
 /// What a path asks for: `/maintenance/HOST/MINUTES`.
@@ -109,19 +100,26 @@ fn words(minutes: u64) -> String {
 }
 
 async fn confirm(controls: &Controls, wish: &Wish, head: &Head) -> Answer {
-    let (host, access) = (escape(&wish.host), &controls.access);
-    if wish.minutes == 0 {
-        return answer(200, &format!("<h1>End the maintenance of {host}?</h1>{}", access.button("End it")), head);
-    }
-    let hosts = controls.hosts().await;
-    let warning = hosts.warning(&wish.host).map(|text| format!("<p class=\"note\">{}</p>", escape(&text)));
-    let question = format!("<h1>No messages about {host} for {}?</h1>", words(wish.minutes));
-    answer(200, &format!("{question}{}{}", warning.unwrap_or_default(), access.button("Start")), head)
+    let Wish { host, minutes } = wish;
+    let (question, warning, button) = match *minutes {
+        0 => (format!("End the maintenance of {host}?"), None, "End it"),
+        _ => (
+            format!("No messages about {host} for {}?", words(*minutes)),
+            controls.hosts().await.warning(host),
+            "Start",
+        ),
+    };
+    let ticket = Some(controls.access.form_ticket());
+    answer(200, &Notice { warning, button: Some(button), ticket, ..Notice::new(&question, "") }, head)
 }
 
 fn expired(head: &Head) -> Answer {
-    let again = format!("<p class=\"buttons\"><a href=\"{PATH}{}\">Choose again</a></p>", from(head));
-    answer(403, &format!("<h1>This page is not valid any more</h1>{again}"), head)
+    let list = format!("{PATH}{}", from(head));
+    answer(
+        403,
+        &Notice { link: Some((&list, "Choose again")), ..Notice::new("This page is not valid any more", "") },
+        head,
+    )
 }
 
 /// The query that keeps the display on the wall returning to the alerts.
@@ -129,8 +127,8 @@ fn from(head: &Head) -> &'static str {
     back_to_wall(head).map_or("", |_| "?from=wall")
 }
 
-fn answer(status: u16, body: &str, head: &Head) -> Answer {
-    signed::answer(status, "Maintenance", PATH, back_to_wall(head), body)
+fn answer(status: u16, body: &impl Template, head: &Head) -> Answer {
+    signed::answer(status, "Maintenance", PATH, back_to_wall(head), &body.to_string())
 }
 
 /// Deprecated: use [`routes`]. The page without a login.

@@ -1,5 +1,7 @@
 //! The router's HTML pages, for phones and small displays (800×480). They load nothing, and only the wall page has a script.
 //!
+//! Each module fills the template of its name, which escapes every value. `safe` is only for markup of this program.
+//!
 //! They link to each other by paths that begin with `/`. The server puts the path of `external_url` before these.
 
 pub mod access;
@@ -9,6 +11,7 @@ pub mod history;
 pub mod hosts;
 pub mod login;
 pub mod maintenance;
+mod notice;
 pub mod problems;
 pub mod runbooks;
 mod senders;
@@ -18,7 +21,7 @@ pub mod wall;
 
 use std::sync::Arc;
 
-pub use gjallarhorn_service::http::escape;
+use askama::Template;
 use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
 
 use crate::endpoint::auth::Authentication;
@@ -93,24 +96,28 @@ pub fn answer(page: String) -> Answer {
     Answer::html(200, page).with(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY))
 }
 
-/// A whole page around `body`. `here` is the path, to mark it in the menu. `refresh` is the content of the tag of this name.
+#[derive(Template)]
+#[template(path = "pages/frame.html")]
+struct Frame<'a> {
+    title: &'a str,
+    here: &'a str,
+    refresh: Option<&'a str>,
+    body: &'a str,
+}
+
+/// A whole page around `body`, the HTML of a template. `here` is the path, to mark it in the menu. `refresh` is the content of the tag
+/// of this name, and is not escaped.
 #[must_use]
 pub fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> String {
-    let link = |path: &str, words: &str| {
-        let mark = if path == here { " aria-current=\"page\"" } else { "" };
-        format!("<a href=\"{path}\"{mark}>{words}</a>")
-    };
-    let refresh = refresh.map(|refresh| format!("<meta http-equiv=\"refresh\" content=\"{refresh}\">"));
-    let menu: String = MENU.iter().map(|(path, words)| link(path, words)).collect();
-    format!(
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\
-         <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\">\
-         <meta name=\"color-scheme\" content=\"light dark\">{}\
-         <title>{}</title><style>{STYLE}</style></head>\n<body><header><b>Gjallarhorn</b><nav>{menu}</nav></header>\n\
-         <main>{body}</main></body></html>\n",
-        refresh.unwrap_or_default(),
-        escape(title)
-    )
+    Frame { title, here, refresh, body }.to_string()
+}
+
+/// Escapes text for HTML.
+#[deprecated(since = "0.2.0", note = "use a template, which escapes its values")]
+#[must_use]
+pub fn escape(text: &str) -> String {
+    let Ok(escaped) = askama::filters::escape(text, askama::filters::Html);
+    escaped.to_string()
 }
 
 /// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.

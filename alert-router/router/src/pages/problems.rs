@@ -3,7 +3,10 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use gjallarhorn_engine::{FiringGroup, GroupId, Severity};
+use gjallarhorn_engine::{FiringGroup, GroupId, Severity, Suppression, Timestamp};
+
+use super::ago;
+use crate::time::time_of_day;
 
 /// The most consequences that are listed under a cause.
 const MAX_LISTED: usize = 5;
@@ -72,4 +75,16 @@ fn without_advice(mut group: FiringGroup) -> FiringGroup {
 #[must_use]
 pub fn without_mark(group: &FiringGroup) -> &str {
     group.line.split_once(' ').map_or(&group.line, |(_, line)| line)
+}
+
+/// `12 min`, and whether a person works on the alert or its host.
+pub(super) fn facts_about(alert: &FiringGroup, &now: &Timestamp) -> String {
+    let until = |what: &str, until: Timestamp| (until > now).then(|| format!(", {what} until {}", time_of_day(&until)));
+    let maintenance = alert.maintenance_until.and_then(|end| until("maintenance", end));
+    let suppressed = alert.suppression.and_then(|suppression| match suppression {
+        Suppression::Silenced(end) => until("silenced", end),
+        Suppression::Inhibited => Some(", inhibited in Alertmanager".to_owned()),
+    });
+    let acknowledged = alert.acknowledged.then(|| ", somebody is on it".to_owned());
+    ago(now.since(alert.since)) + &maintenance.or(suppressed).or(acknowledged).unwrap_or_default()
 }

@@ -1,10 +1,11 @@
 //! The runbooks of the alert rules. They are in the program, so that the button in a message also works without the internet.
 
+use askama::Template;
 use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
-use super::{answer, back_to_wall, escape, frame};
+use super::{answer, back_to_wall, frame};
 
 const PATH: &str = "/runbooks";
 /// A display on the wall shows alerts again after five minutes.
@@ -36,20 +37,29 @@ pub fn path(name: &str) -> Option<String> {
     RUNBOOKS.get_file(format!("{name}.md")).map(|_| format!("{PATH}/{name}"))
 }
 
+#[derive(Template)]
+#[template(path = "pages/runbooks.html")]
+struct List<'a> {
+    names: Vec<&'a str>,
+}
+
+/// A runbook, as the HTML that was made of our own Markdown.
+#[derive(Template)]
+#[template(source = "<article>{{ self.0|safe }}</article>", ext = "html")]
+struct Article(String);
+
 fn list() -> Answer {
     let mut names: Vec<&str> = RUNBOOKS.files().filter_map(|file| file.path().file_stem()?.to_str()).collect();
     names.sort_unstable();
-    let items: String = names.iter().map(|name| format!("<li><a href=\"{PATH}/{name}\">{name}</a></li>")).collect();
-    answer(frame("Runbooks", PATH, None, &format!("<h1>Runbooks</h1><ul>{items}</ul>")))
+    answer(frame("Runbooks", PATH, None, &List { names }.to_string()))
 }
 
 fn runbook(name: &str, refresh: Option<&str>) -> Answer {
     let file = RUNBOOKS.get_file(format!("{name}.md")).and_then(|file| file.contents_utf8());
     let Some(text) = file else {
-        let text = format!("no runbook {}; {PATH} lists all\n", escape(name));
-        return Answer::text(404, text);
+        return Answer::text(404, format!("no runbook {name}; {PATH} lists all\n"));
     };
-    answer(frame(name, PATH, refresh, &format!("<article>{}</article>", to_html(text, gjallarhorn_release::published))))
+    answer(frame(name, PATH, refresh, &Article(to_html(text, gjallarhorn_release::published)).to_string()))
 }
 
 /// A link to another document of the project becomes text, unless `published` has a URL for it.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::{ago, escape};
+use super::ago;
 use crate::endpoint::arrivals::{Refused, Report};
 use crate::endpoint::refusals;
 use crate::shared::Shared;
@@ -54,8 +54,8 @@ fn has_sent(shared: &Shared, name: &str) -> bool {
     !engine.receivers(name).is_empty() || !engine.policy().silent_after.contains_key(name)
 }
 
-/// The section of the status page.
-pub(super) fn table(shared: &Shared) -> String {
+/// Each sender, with the class and the words for its last webhook.
+pub(super) fn states(shared: &Shared) -> BTreeMap<String, (&'static str, String)> {
     let (now, report) = (shared.clock.now(), shared.arrived());
     let mut states = BTreeMap::new();
     for (name, status) in shared.senders() {
@@ -73,17 +73,5 @@ pub(super) fn table(shared: &Shared) -> String {
             format!("refused {} ago, {} in a row", ago(Duration::from_secs(refused.age_seconds)), refused.count);
         states.insert(name.to_owned(), ("bad", words));
     }
-    let row = |(name, (class, words)): (&String, &(&str, String))| {
-        format!(
-            "<tr><th scope=\"row\">{}</th><td data-name=\"Last webhook\" class=\"{class}\">{words}</td></tr>",
-            escape(name)
-        )
-    };
-    let rows: String = states.iter().map(row).collect();
-    if rows.is_empty() {
-        return "<h2>Senders</h2><p class=\"empty\">No webhook has arrived yet. Point Alertmanager's webhook at \
-                <code>/v1/alertmanager</code>.</p>"
-            .into();
-    }
-    format!("<h2>Senders</h2><table><thead><tr><th>Name<th>Last webhook</tr></thead><tbody>{rows}</tbody></table>")
+    states
 }

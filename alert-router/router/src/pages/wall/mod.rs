@@ -1,18 +1,17 @@
 //! The page `/wall`, for a small display that nobody touches: all alerts, and the numbers that matter.
 //!
-//! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`] asks, and [`view`] and `cards`
-//! make the HTML. The script of the page keeps the clock and replaces the part that changes.
+//! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`] asks, and [`view`]
+//! makes the HTML. The script of the page keeps the clock and replaces the part that changes.
 
-pub(super) mod cards;
 mod judge;
 mod numbers;
 pub mod prometheus;
 pub mod tiles;
 pub mod view;
 
-use std::fmt::Write as _;
 use std::sync::{Arc, LazyLock};
 
+use askama::Template;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use gjallarhorn_service::http::{Answer, HeaderValue, Route, header};
@@ -24,8 +23,6 @@ use crate::shared::Shared;
 use prometheus::{Numbers, Prometheus};
 use view::View;
 
-/// The link to the page for maintenance, which returns here.
-const MAINTENANCE: &str = "/maintenance?from=wall";
 const STYLE: &str = include_str!("wall.css");
 const SCRIPT: &str = include_str!("wall.js");
 /// The symbols of the states and of maintenance. They need no font.
@@ -54,7 +51,7 @@ pub fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, prometheus: &Arc<Opti
                 None => Numbers::default(),
             };
             let part = secrets.scrub(&view::render(look(&shared, numbers)));
-            answer(if request.head.query("part").is_some() { part } else { page(&part) })
+            answer(if request.head.query("part").is_some() { part } else { Page { part: &part }.to_string() })
         }
     })
 }
@@ -75,20 +72,11 @@ fn look(shared: &Shared, numbers: Numbers) -> View {
     View { alerts, delivery, maintenance, numbers: numbers.problem, tiles: numbers.tiles, now }
 }
 
-fn page(part: &str) -> String {
-    let mut page = String::from(
-        "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">\
-         <meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>Gjallarhorn</title>",
-    );
-    let _ = write!(
-        page,
-        "<style>{STYLE}</style></head>\n<body>{SYMBOLS}<time></time>\n\
-         <a class=\"work\" href=\"{MAINTENANCE}\">{}</a>\n<div id=\"now\">{part}</div>\n\
-         <p id=\"lost\">The router has not answered since <b></b>. Check its machine and the network: until then you may get no alerts.</p>\n\
-         <script>{SCRIPT}</script></body></html>\n",
-        view::symbol("work", "maintenance"),
-    );
-    page
+#[derive(Template)]
+#[template(path = "pages/wall/page.html")]
+struct Page<'a> {
+    /// The HTML of [`view::render`].
+    part: &'a str,
 }
 
 #[cfg(test)]

@@ -1,17 +1,19 @@
-//! The changing part of the wall page as HTML. Every text from outside goes through [`escape`].
+//! The changing part of the wall page: its title, a card for each problem, and the tiles. A tap on a card shows what to do.
 
-use gjallarhorn_engine::{FiringGroup, Timestamp};
+use askama::Template;
+use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
-use super::cards::{self, cards};
 use super::tiles::{Fact, Kind, State, Tile};
-use crate::pages::escape;
-use crate::pages::problems::{Problem, problems};
-use crate::time::{formatted, span};
+use crate::pages::problems::{Problem, facts_about, problems, without_mark};
+use crate::pages::{close, runbooks};
+use crate::time::{span, time_of_day};
 
 /// The most alerts and tiles on the page.
-pub(super) const SHOWN: usize = 50;
+const SHOWN: usize = 50;
+/// The most cards that list their consequences, so that the page stays small in a storm.
+const DETAILED: usize = 10;
 /// The longest name before a colon that is printed in bold, and the longest name of a tile.
-pub(super) const LONGEST_NAME: usize = 40;
+const LONGEST_NAME: usize = 40;
 
 /// Everything that the page shows.
 #[derive(Clone, Debug)]
@@ -30,6 +32,15 @@ pub struct View {
     pub now: Timestamp,
 }
 
+#[derive(Template)]
+#[template(path = "pages/wall/view.html")]
+struct Part {
+    view: View,
+    problems: Vec<Problem>,
+    state: State,
+    title: String,
+}
+
 /// Renders the page: the newest critical alert comes first.
 #[must_use]
 pub fn render(mut view: View) -> String {
@@ -37,22 +48,12 @@ pub fn render(mut view: View) -> String {
     // The router's own line says more about such an alert.
     view.tiles.retain(|tile| tile.kind != Kind::Alert || problems.is_empty());
     let (state, title) = title(&view, &problems);
-    let class = if problems.is_empty() { "calm" } else { "busy" };
-    format!(
-        "<h1 class=\"{}\">{}<span>{}</span></h1>\n<main class=\"{class}\" data-version=\"{}\">{}{}{}</main>\n",
-        state.word(),
-        icon(state),
-        escape(&title),
-        env!("CARGO_PKG_VERSION"),
-        notes(&view),
-        cards(&problems, view.now),
-        tiles(&view.tiles),
-    )
+    Part { view, problems, state, title }.to_string()
 }
 
 impl State {
     /// The word for the state: a class of the styles, and the name of its symbol.
-    pub(super) const fn word(self) -> &'static str {
+    const fn word(self) -> &'static str {
         match self {
             State::Ok => "ok",
             State::Unknown => "unknown",
@@ -62,18 +63,17 @@ impl State {
     }
 }
 
-pub(super) fn icon(state: State) -> String {
-    symbol(state.word(), state.word())
-}
-
-/// A symbol of the page, with its name for people who cannot see it.
-pub(super) fn symbol(id: &str, name: &str) -> String {
-    format!("<svg role=\"img\" aria-label=\"{name}\"><use href=\"#{id}\"/></svg>")
+fn state(alert: &FiringGroup) -> State {
+    match alert.severity {
+        _ if alert.unknown_since.is_some() => State::Unknown,
+        Severity::Critical => State::Critical,
+        _ => State::Warning,
+    }
 }
 
 /// The title says the worst thing. The page is green only if everything is known.
 fn title(view: &View, problems: &[Problem]) -> (State, String) {
-    let count = |state: State| problems.iter().filter(|problem| cards::state(&problem.cause) == state).count();
+    let count = |state: State| problems.iter().filter(|problem| self::state(&problem.cause) == state).count();
     let counted = [State::Critical, State::Warning, State::Unknown].map(|state| (state, count(state)));
     let words = |(state, count): &(State, usize)| match (state, count) {
         (_, 0) => None,
@@ -99,32 +99,14 @@ fn short(name: &str) -> String {
     name.chars().take(LONGEST_NAME).collect()
 }
 
-fn notes(view: &View) -> String {
-    let note = |text: &String| format!("<p>{}<span>{}</span></p>", icon(State::Unknown), escape(text));
-    let work = |(host, until): &(String, Timestamp)| {
-        let (icon, until) = (symbol("work", "maintenance"), formatted(until.0, "%H:%M"));
-        format!("<p class=\"work\">{icon}<span>No messages about {} until {until}</span></p>", escape(&short(host)))
-    };
-    let mut notes: String = view.delivery.iter().chain(&view.numbers).map(note).collect();
-    notes.extend(view.maintenance.iter().take(SHOWN).map(work));
-    if notes.is_empty() { notes } else { format!("<div class=\"notes\">{notes}</div>") }
-}
-
-pub(super) fn more(many: usize) -> String {
-    if many > SHOWN { format!("<p class=\"more\">and {} more</p>", many - SHOWN) } else { String::new() }
-}
-
-fn tiles(tiles: &[Tile]) -> String {
-    let shown: String = tiles.iter().take(SHOWN).map(tile).collect();
-    if shown.is_empty() { shown } else { format!("<div class=\"tiles\">{shown}{}</div>", more(tiles.len())) }
-}
-
-fn tile(tile: &Tile) -> String {
-    let name = |text: &str| escape(&short(text));
-    let host = if tile.host.is_empty() { String::new() } else { format!(" <small>{}</small>", name(&tile.host)) };
-    let facts: String = words(tile).iter().map(|words| format!("<span>{}</span>", escape(words))).collect();
-    let (word, icon, name) = (tile.state.word(), icon(tile.state), name(&tile.name));
-    format!("<div class=\"tile {word}\">{icon}<div><b>{name}</b>{host}</div><p>{facts}</p></div>\n")
+/// The line of an alert: the place, if it begins with one, and the rest.
+fn place_and_text(alert: &FiringGroup) -> (Option<String>, String) {
+    // The end of a disk's name, such as `…0003`, stays on one line.
+    let line = without_mark(alert).replace('…', "…\u{2060}");
+    match line.split_once(": ") {
+        Some((place, what)) if place.len() <= LONGEST_NAME => (Some(place.to_owned()), what.to_owned()),
+        _ => (None, line),
+    }
 }
 
 /// The facts on a tile.
@@ -133,7 +115,7 @@ fn words(tile: &Tile) -> Vec<String> {
         return vec!["no answer".into()];
     }
     if let Some(since) = tile.no_data_since.filter(|_| tile.state == State::Unknown) {
-        return vec![format!("no data since {}", formatted(since.0, "%H:%M"))];
+        return vec![format!("no data since {}", time_of_day(&since))];
     }
     if tile.kind == Kind::Alert && tile.state > State::Unknown {
         return vec!["fires in Prometheus".into()];

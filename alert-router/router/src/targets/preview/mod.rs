@@ -2,6 +2,7 @@
 //!
 //! [`messages`] keeps the latest messages, [`page`] shows them.
 
+mod markdown;
 pub mod messages;
 pub mod page;
 
