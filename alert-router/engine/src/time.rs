@@ -4,6 +4,8 @@
 
 use std::time::Duration;
 
+use jiff::civil::DateTime;
+use jiff::tz::Offset;
 use serde::{Deserialize, Serialize};
 
 /// Milliseconds since 1970-01-01T00:00:00Z.
@@ -55,5 +57,11 @@ impl Zone {
     /// Seconds since midnight by the local clock.
     pub(crate) fn second_of_day(&self, at: Timestamp) -> u32 {
         u32::try_from(self.local_secs(at).rem_euclid(86_400)).unwrap_or(0)
+    }
+
+    /// Date and time by the local clock; beyond the years -9999 to 9999, the nearer of these.
+    pub(crate) fn local(&self, at: Timestamp) -> DateTime {
+        let limit = if at.0 < 0 { jiff::Timestamp::MIN } else { jiff::Timestamp::MAX };
+        Offset::UTC.to_datetime(jiff::Timestamp::from_second(self.local_secs(at)).unwrap_or(limit))
     }
 }

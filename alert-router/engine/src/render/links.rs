@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
+use url::Url;
+
 use crate::names::GroupId;
 use crate::policy::{Action, Policy};
 use crate::state::{Group, OWN_SOURCE, TrackedAlert};
@@ -14,6 +17,8 @@ const RUNBOOKS: &str = "/runbooks/";
 const OLD_RUNBOOKS: &str = "https://github.com/gjallarhorn/gjallarhorn/blob/main/rules/runbooks/";
 /// The longest URL, in bytes. This is the limit of a Discord button.
 const MAX_URL: usize = 512;
+/// All but the unreserved characters of RFC 3986.
+const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~');
 
 /// A link. Its URL is http or https and contains only ASCII characters that are safe in an HTML attribute.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,21 +93,15 @@ fn annotated<'a>(alert: &'a TrackedAlert, names: [&str; 2]) -> Option<&'a str> {
 /// A link; `None` if the URL is missing, too long or not safe.
 fn link(label: &'static str, url: &str) -> Option<Link> {
     let url = url.trim();
-    let lower = url.get(..8).unwrap_or(url).to_ascii_lowercase();
-    let rest = if lower.starts_with("https://") {
-        url.get(8..)?
-    } else if lower.starts_with("http://") {
-        url.get(7..)?
-    } else {
-        return None;
-    };
     let safe = url.bytes().all(|byte| byte.is_ascii_graphic() && !br#""'<>`\^{}|"#.contains(&byte));
-    let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
-    let host = authority.rsplit_once(':').map_or(authority, |(host, _)| host);
-    (safe && url.len() <= MAX_URL && !host.is_empty() && !authority.contains('@')).then(|| Link {
+    // The parser mends `https:a.b` and `https:///a.b`, and the link is the text as it was.
+    let has_host = url.split_once(':')?.1.strip_prefix("//").is_some_and(|rest| !rest.starts_with('/'));
+    let parsed = (safe && has_host && url.len() <= MAX_URL).then(|| Url::parse(url).ok())??;
+    let host_has_dot = parsed.host_str()?.trim_matches('.').contains('.');
+    (matches!(parsed.scheme(), "http" | "https") && !parsed.authority().contains('@')).then(|| Link {
         label: label.to_owned(),
         url: url.to_owned(),
-        host_has_dot: host.trim_matches('.').contains('.'),
+        host_has_dot,
     })
 }
 
@@ -115,21 +114,9 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
     let alert_labels: Labels = ["alertname", "node", "instance"].into_iter().filter_map(label).collect();
     let labels = if group.labels.is_empty() { &alert_labels } else { &group.labels };
     let matchers: Vec<String> = labels.iter().map(|(name, value)| format!("{name}={value:?}")).collect();
-    let filter = percent_encode(&format!("{{{}}}", matchers.join(",")));
+    let filter = format!("{{{}}}", matchers.join(","));
+    let filter = utf8_percent_encode(&filter, RESERVED);
     format!("{}/#/silences/new?filter={filter}", group.external_url.trim_end_matches('/'))
-}
-
-/// Encodes everything but unreserved characters.
-fn percent_encode(text: &str) -> String {
-    let mut encoded = String::with_capacity(text.len() * 3);
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-._~".contains(&byte) {
-            encoded.push(char::from(byte));
-        } else {
-            encoded.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    encoded
 }
 
 /// The links of a digest: to the router's list of all alerts, and those of the group that its line names as the first.
@@ -175,6 +162,9 @@ mod tests {
             "https://a.b/\"onclick",
             "https://u:p@a.b/",
             "//a.b",
+            "https:a.b",
+            "https:///a.b",
+            "https://a.b:port/",
             "https://a.b/ö",
             "",
         ] {

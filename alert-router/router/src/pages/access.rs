@@ -101,7 +101,7 @@ impl Access {
     /// Whether a person who may do so has pressed the button of one of our forms.
     #[must_use]
     pub fn is_pressed(&self, request: &Request) -> bool {
-        self.is_logged_in(&request.head) && field(request, "form").is_some_and(|ticket| self.is_valid("form", ticket))
+        self.is_logged_in(&request.head) && field(request, "form").is_some_and(|ticket| self.is_valid("form", &ticket))
     }
 
     /// `SECONDS.SIGNATURE`, valid for one purpose.

@@ -96,9 +96,9 @@ impl Login {
 
     /// A key of the page adds a digit or deletes one. The last digit logs in.
     fn press(&self, request: &Request) -> Answer {
-        let (head, key) = (&request.head, field(request, "key").unwrap_or("enter"));
-        let typed = field(request, "code").unwrap_or_default().chars().chain(key.chars());
-        let mut typed: String = typed.filter(char::is_ascii_digit).take(DIGITS).collect();
+        let (head, key) = (&request.head, field(request, "key").unwrap_or("enter".into()));
+        let typed = field(request, "code").unwrap_or_default() + key.as_ref();
+        let mut typed: String = typed.chars().filter(char::is_ascii_digit).take(DIGITS).collect();
         if key == "back" {
             typed.pop();
         }

@@ -19,10 +19,12 @@ pub mod signed;
 pub mod status;
 pub mod wall;
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use askama::Template;
 use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
+use url::form_urlencoded;
 
 use crate::endpoint::auth::Authentication;
 use crate::event_loop::EventSender;
@@ -77,10 +79,9 @@ fn redirect(path: &str) -> Answer {
     Answer::text(303, "").with(header::LOCATION, path.try_into().unwrap_or(HeaderValue::from_static("/")))
 }
 
-/// A field of a form, as it was sent. Ours need no decoding.
-fn field<'a>(request: &'a Request, name: &str) -> Option<&'a str> {
-    let mut pairs = str::from_utf8(&request.body).ok()?.split('&').filter_map(|pair| pair.split_once('='));
-    pairs.find(|(key, _)| *key == name).map(|(_, value)| value)
+/// A field of a form.
+fn field<'a>(request: &'a Request, name: &str) -> Option<Cow<'a, str>> {
+    form_urlencoded::parse(&request.body).find(|(key, _)| key == name).map(|(_, value)| value)
 }
 
 /// The refresh of a page that was opened on the display on the wall, which returns to the alerts by itself.

@@ -114,7 +114,7 @@ pub fn reloader(
 
 /// Gives the pages their path and their warnings, and logs these.
 pub(super) fn configure_pages(shared: &Shared, config: &Config) {
-    let url = config.external_url.as_deref().and_then(|url| url.parse::<hyper::Uri>().ok());
+    let url = config.external_url.as_deref().and_then(|url| url::Url::parse(url).ok()).filter(url::Url::has_host);
     let mut site = shared.site();
     site.prefix = url.map(|url| url.path().trim_end_matches('/').to_owned()).unwrap_or_default();
     site.warnings = access::warnings_with(config, site.has_users);

@@ -6,6 +6,7 @@ use gjallarhorn_client::{Error, Settings};
 use serde::Deserialize;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
+use url::form_urlencoded::Serializer;
 
 use super::tiles::{Series, Tile, queries, tiles};
 use crate::api::Api;
@@ -103,7 +104,8 @@ impl Prometheus {
 
     async fn query(&self, query: &str) -> Result<Vec<Series>, String> {
         let word = |error: Error| error.kind.word().replace('_', " ");
-        let response = self.api.get(&format!("/api/v1/query?query={}", escaped(query))).await.map_err(word)?;
+        let query = Serializer::new(String::new()).append_pair("query", query).finish();
+        let response = self.api.get(&format!("/api/v1/query?{query}")).await.map_err(word)?;
         match response.status {
             200 => {}
             status @ (401 | 403) => return Err(format!("status {status}, see prometheus_access")),
@@ -112,13 +114,4 @@ impl Prometheus {
         let response: Response = serde_json::from_slice(&response.body).map_err(|_| "not its API".to_owned())?;
         Ok(response.data.result)
     }
-}
-
-/// Everything but letters and digits as `%XX`.
-fn escaped(query: &str) -> String {
-    let escape = |byte: u8| match byte {
-        b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'_' => char::from(byte).to_string(),
-        _ => format!("%{byte:02X}"),
-    };
-    query.bytes().map(escape).collect()
 }

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use gjallarhorn_service::secret::Secret;
+use url::form_urlencoded::{self, Serializer};
 
 /// The URL of a webhook: `https://discord.com/api/webhooks/{id}/{token}`.
 #[derive(Clone, PartialEq, Eq)]
@@ -43,7 +44,8 @@ impl WebhookUrl {
         if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_digit()) || token.is_empty() || token.contains('/') {
             return Err(WebhookUrlError::Shape);
         }
-        let in_query = query.split('&').find_map(|pair| pair.strip_prefix("thread_id=")).and_then(|id| id.parse().ok());
+        let in_query = form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == "thread_id");
+        let in_query = in_query.and_then(|(_, id)| id.parse().ok());
         // A copied URL has no version. Discord then answers in v6, where `Retry-After` is in milliseconds.
         let is_version =
             |rest: &str| rest.is_empty() || rest.strip_prefix("/v").is_some_and(|number| number.parse::<u8>().is_ok());
@@ -65,14 +67,13 @@ impl WebhookUrl {
     /// The URL to post a new message to. Without `wait=true` Discord does not say whether it stored the message.
     #[must_use]
     pub fn create(&self, components: bool) -> Secret {
-        self.with("", &[("wait", "true"), ("with_components", if components { "true" } else { "" })])
+        self.with("", &[("wait", true), ("with_components", components)])
     }
 
     /// The URL to edit a message.
     #[must_use]
     pub fn edit(&self, message: &str, components: bool) -> Secret {
-        let path = format!("/messages/{message}");
-        self.with(&path, &[("with_components", if components { "true" } else { "" })])
+        self.with(&format!("/messages/{message}"), &[("with_components", components)])
     }
 
     /// The URL to look up the webhook itself.
@@ -81,15 +82,11 @@ impl WebhookUrl {
         self.base.clone()
     }
 
-    fn with(&self, path: &str, pairs: &[(&str, &str)]) -> Secret {
-        let mut pairs: Vec<_> = pairs
-            .iter()
-            .filter(|(_, value)| !value.is_empty())
-            .map(|(name, value)| format!("{name}={value}"))
-            .collect();
-        pairs.extend(self.thread.map(|thread| format!("thread_id={thread}")));
-        let query = if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) };
-        Secret::new(format!("{}{path}{query}", self.base.reveal()))
+    fn with(&self, path: &str, flags: &[(&str, bool)]) -> Secret {
+        let flags = flags.iter().filter(|(_, is_set)| *is_set).map(|(name, _)| (*name, "true".to_owned()));
+        let thread = self.thread.map(|thread| ("thread_id", thread.to_string()));
+        let query = Serializer::new(String::new()).extend_pairs(flags.chain(thread)).finish();
+        Secret::new(format!("{}{path}?{query}", self.base.reveal()).trim_end_matches('?'))
     }
 }
 

@@ -45,7 +45,7 @@ impl Chain<'_> {
         let mut lacking = Vec::new();
         for url in urls {
             let topic =
-                if urls.len() > 1 { format!("alertmanager {}", shown(address(url))) } else { "alertmanager".into() };
+                if urls.len() > 1 { format!("alertmanager {}", shown(&address(url))) } else { "alertmanager".into() };
             match self.prove(url, &target_labels).await {
                 Ok((alertmanager, findings)) => {
                     lacking.extend(alertmanager.own_watchdogs().next().is_none().then_some(url.as_str()));

@@ -85,7 +85,7 @@ fn is_loopback_only(config: &Config) -> bool {
 
 /// What is wrong with a URL. Its path is not repeated, because it may contain a secret.
 fn wrong_url(config: &Config, url: &str) -> Option<String> {
-    let address = address(url);
+    let address = &address(url);
     if !is_endpoint(url) {
         Some("its URL lacks the path /v1/alertmanager".to_owned())
     } else if !has_own_port(config, address) {

@@ -157,7 +157,7 @@ fn own<'a>(sight: Sight<'a>, arrivals: &[Arrival<'a>]) -> Own<'a> {
     let is_likely = |name: &str, url: Option<&str>| {
         seen.contains(name)
             || name.contains("gjallarhorn")
-            || url.is_some_and(|url| is_endpoint(url) || missing::has_own_port(sight.config, address(url)))
+            || url.is_some_and(|url| is_endpoint(url) || missing::has_own_port(sight.config, &address(url)))
     };
     let mut likely = proven.clone();
     likely.extend(webhooks.iter().filter(|(name, webhook)| is_likely(name, webhook.url())).map(|(name, _)| *name));

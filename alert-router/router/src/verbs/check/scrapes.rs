@@ -41,7 +41,7 @@ fn router(prometheus: &Prometheus) -> Option<Finding> {
         return Some(Finding::new(what, format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193))));
     }
     let down = routers.iter().find(|target| target.health == "down")?;
-    let (url, error) = (shown(address(&down.scrape_url)), shown(&down.last_error));
+    let (url, error) = (shown(&address(&down.scrape_url)), shown(&down.last_error));
     Some(Finding::new(format!("it cannot scrape the router at {url}: {error}. Compare that with `listen`"), ""))
 }
 
@@ -138,7 +138,7 @@ fn instances(prometheus: &Prometheus) -> Vec<Finding> {
             let what = format!(
                 "`instance` is `{instance}` and not the name of the host, which is the first word on your phone. In the job `{job}`:"
             );
-            let target = shown(urls.get(origin).map_or("HOST:19134", |url| address(url)));
+            let target = shown(&urls.get(origin).map_or("HOST:19134".into(), |url| address(url)));
             let lines = format!("static_configs:\n  - targets: ['{target}']\n    labels: {{ instance: {name} }}");
             findings.push(Finding::new(what, lines));
         }

@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use serde::Deserialize as _;
 use serde::de::DeserializeOwned;
 use serde::de::value::{Error, StrDeserializer};
+use url::Url;
 
 use crate::api::Api;
 use crate::config::Access;
@@ -105,10 +106,10 @@ pub(super) fn seconds(text: &str) -> Option<u64> {
         .map(|span| span.get().as_secs())
 }
 
-/// `HOST:PORT` of a URL, without a user.
-pub(super) fn address(url: &str) -> &str {
-    let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
-    rest.split(['/', '?']).next().and_then(|authority| authority.rsplit('@').next()).unwrap_or_default()
+/// `HOST:PORT` of a URL; empty if it is none.
+pub(super) fn address(url: &str) -> String {
+    let address = |url: Url| Some(format!("{}:{}", url.host_str()?, url.port_or_known_default()?));
+    Url::parse(url).ok().and_then(address).unwrap_or_default()
 }
 
 /// The part of `HOST:PORT` before the port.
