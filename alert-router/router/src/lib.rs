@@ -22,6 +22,7 @@ pub mod secrets;
 pub mod serve;
 pub mod shared;
 pub mod targets;
+mod terminal;
 pub mod time;
 pub mod verbs;
 pub mod worker;

@@ -1,8 +1,8 @@
 //! Renders notifications, and the groups that fire for the status page.
 //!
 //! `content` collects the content as plain text, `line` makes the first line, which a phone shows. `discord` and `mail` make
-//! the messages, within the limits of each; a push notification is a title and plain text. `escape` escapes text for Discord, and the
-//! template `mail.html` for a mail.
+//! the messages, within the limits of each; `push` makes a title and plain text, for every other kind of target.
+//! `escape` escapes text for Discord, and the template `mail.html` for a mail.
 
 mod consequences;
 mod content;
@@ -14,6 +14,7 @@ mod line;
 mod links;
 mod mail;
 mod message;
+mod push;
 mod unknown;
 
 use std::cmp::Reverse;
@@ -60,9 +61,10 @@ impl Draft {
     pub fn mail(&self) -> MailMessage {
         mail::render(&self.content, &self.notification)
     }
+
     /// Renders the push notification.
     pub fn push(&self) -> PushMessage {
-        render(&self.content, &self.notification)
+        push::render(&self.content, &self.notification)
     }
 }
 
@@ -172,47 +174,4 @@ fn shared_labels(group: &Group) -> Labels {
     let is_shared = |name: &str, value: &str| group.firing().all(|alert| alert.labels.get(name) == Some(value));
     let shared = first.labels.iter().filter(|(name, value)| is_shared(name, value));
     shared.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
-}
-
-/// The longest text, in bytes. An ntfy server takes 4,096 by default.
-const MAX_TEXT: usize = 3500;
-
-/// Renders the push notification. What to do comes first, because a phone shows only the first lines.
-fn render(content: &Content, notification: &Notification) -> PushMessage {
-    let action = content.action.as_ref().map(|action| format!("Do: {action}"));
-    let mut parts: Vec<String> = content.note.iter().cloned().chain(action).collect();
-    parts.extend(content.description.clone());
-    parts.extend(content.omissions.iter().cloned());
-    let used: usize = parts.iter().map(|part| part.len() + 2).sum();
-    parts.extend(alerts(content, MAX_TEXT.saturating_sub(used)));
-    if parts.is_empty() {
-        parts.push(content.footer.clone());
-    }
-    let mut text = parts.join("\n\n");
-    text.truncate(text.floor_char_boundary(MAX_TEXT));
-    let link = |link: &links::Link| Link { label: link.label.clone(), url: link.url.clone() };
-    PushMessage {
-        title: content.line.clone(),
-        text,
-        links: content.links.iter().map(link).collect(),
-        importance: if discord::is_silent(content, notification) {
-            Importance::Low
-        } else {
-            mail::importance(notification, content)
-        },
-    }
-}
-
-/// The lines of the alerts that fit into `room` bytes, and how many are left out.
-fn alerts(content: &Content, room: usize) -> Option<String> {
-    let mut left = room.saturating_sub(40);
-    let fits = |line: &&str| {
-        let fits = line.len() < left;
-        left = left.saturating_sub(line.len() + 1);
-        fits
-    };
-    let mut lines: Vec<String> = content.alerts.lines().take_while(fits).map(str::to_owned).collect();
-    let left_out = content.alerts.len() - lines.len();
-    lines.extend((left_out > 0).then(|| format!("… and {left_out} more")));
-    (!lines.is_empty()).then(|| lines.join("\n"))
 }

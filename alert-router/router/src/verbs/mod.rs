@@ -19,6 +19,7 @@ use clap_complete::Shell;
 
 use crate::config::Config;
 use crate::serve::reload::Source;
+pub use crate::terminal::print;
 use cli::{Cli, Verb};
 
 /// Something failed.
@@ -62,12 +63,6 @@ fn report(outcome: anyhow::Result<String>) -> ExitCode {
 #[must_use]
 pub fn read(source: &Source) -> Option<Config> {
     source.read().map_err(|error| complain(error.as_ref())).ok()
-}
-
-/// Prints an answer; a reader that went away is no failure.
-pub fn print(text: &str) {
-    use std::io::Write as _;
-    let _ = std::io::stdout().write_all(text.as_bytes());
 }
 
 /// Prints an error and everything behind it on one line.

@@ -4,7 +4,6 @@
 //! router, and [`alertmanager`] says what Alertmanager needs. Nothing is written before all questions are answered.
 
 mod alertmanager;
-mod dialog;
 mod draft;
 mod files;
 mod questions;
@@ -23,6 +22,7 @@ use super::{FAILED, WRONG, complain, print, send_test, serve};
 use crate::config::edit::{Edited, Left, edit, without_own_sections};
 use crate::config::{self, Config};
 use crate::serve::reload::{DEFAULT_FILE, Source};
+use crate::terminal::ask_yes;
 pub use alertmanager::receiver;
 use draft::Draft;
 use files::Change;
@@ -175,7 +175,7 @@ fn confirm(changes: &[&Change], has_service: bool) -> Result<bool> {
     print("\nThese files will be changed:\n");
     changes.iter().for_each(|change| print(&format!("  {}\n", change.path().display())));
     let restart = if has_service { ", and the service restarted" } else { "" };
-    dialog::ask_yes(&format!("Change them{restart}?"), true)
+    ask_yes(&format!("Change them{restart}?"), true)
 }
 
 /// Says what only a person can change in the file.
@@ -205,7 +205,7 @@ fn ring(path: &Path, flags: &SetupOptions) -> Result<()> {
     if failed > 0 {
         bail!("{failed} test messages were not delivered");
     }
-    if flags.yes || !dialog::ask_yes("Did your phone ring?", true)? {
+    if flags.yes || !ask_yes("Did your phone ring?", true)? {
         print(DID_NOT_RING);
     }
     Ok(())

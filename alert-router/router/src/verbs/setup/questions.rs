@@ -5,12 +5,12 @@ use std::path::Path;
 use anyhow::Result;
 use gjallarhorn_service::secret::SecretFile;
 
-use super::dialog::{ask, ask_secret, ask_yes};
 use super::draft::{Draft, Given, MailAnswers};
 use super::servers;
 use crate::config::Config;
 use crate::pages::access::{is_open, is_reachable};
 use crate::targets::mail::{Mail, MailServer};
+use crate::terminal::{ask, ask_secret, ask_yes};
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::print;
 

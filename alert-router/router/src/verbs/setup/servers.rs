@@ -6,10 +6,10 @@ use anyhow::{Result, bail};
 use gjallarhorn_client::{Client, Method, Request, Settings};
 use gjallarhorn_service::runtime;
 
-use super::dialog::ask;
 use super::draft::Draft;
 use crate::config::Config;
 use crate::pages::access::is_open;
+use crate::terminal::ask;
 use crate::verbs::{local, print};
 
 /// A server, its usual port, and a path that only it has.

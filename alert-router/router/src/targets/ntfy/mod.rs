@@ -1,5 +1,7 @@
 //! Topics of an ntfy server as notification targets. <https://docs.ntfy.sh/publish/#publish-as-json>
 
+mod layout;
+
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -9,14 +11,11 @@ use gjallarhorn_client::{Client, Delivery as Sent, Error, ErrorKind, Method, Pro
 use gjallarhorn_engine::{Capabilities, Draft, Importance, Notification, Outcome, PushMessage, Severity, Target};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::{BoxFuture, Section, TestMessage};
 use crate::secrets::{Credentials, Secrets};
 use crate::worker::{Delivery, Transport, Workers};
-
-/// The most buttons of a notification.
-const MAX_ACTIONS: usize = 3;
 
 /// One topic.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
@@ -128,7 +127,7 @@ impl Topic {
     /// The configuration does not allow the request.
     async fn publish(&self, message: &PushMessage) -> Result<Outcome> {
         let (server, topic) = self.address()?;
-        let body = serde_json::to_vec(&payload(&topic, message))?;
+        let body = serde_json::to_vec(&layout::payload(&topic, message))?;
         let request = self.request(Method::POST, server.reveal())?.header("content-type", "application/json")?;
         Ok(match self.client.send(request.body(body)).await {
             Ok(response) => self.outcome(&response),
@@ -210,23 +209,6 @@ fn split(url: &str) -> Option<(Secret, String)> {
     (is_topic && server.contains("://") && !server.ends_with('/')).then(|| (Secret::new(server), topic.to_owned()))
 }
 
-/// The JSON of a notification. A tap opens the first link, but never the form for a silence.
-fn payload(topic: &str, message: &PushMessage) -> Value {
-    let priority = match message.importance {
-        Importance::High => 5,
-        Importance::Normal => 3,
-        Importance::Low => 2,
-    };
-    let action = |link: &gjallarhorn_engine::Link| json!({"action": "view", "label": link.label, "url": link.url});
-    let actions: Vec<Value> = message.links.iter().take(MAX_ACTIONS).map(action).collect();
-    let click = message.links.iter().find(|link| link.label != "Silence");
-    let click = click.map(|link| link.url.as_str()).unwrap_or_default();
-    json!({
-        "topic": topic, "title": message.title, "message": message.text, "priority": priority, "click": click,
-        "actions": actions,
-    })
-}
-
 /// A text in the JSON of a response, at most 200 characters.
 fn field(response: &Response, name: &str) -> Option<String> {
     let body: Value = serde_json::from_slice(&response.body).ok()?;
@@ -246,18 +228,5 @@ mod tests {
         {
             assert!(split(url).is_none(), "{url}");
         }
-    }
-
-    #[test]
-    fn a_message_has_priority_links_and_no_more_than_three_buttons() {
-        let link = |label: &str| gjallarhorn_engine::Link { label: label.into(), url: format!("https://x/{label}") };
-        let links = ["Runbook", "Graph", "Dashboard", "Silence"].map(link).to_vec();
-        let message = PushMessage { links, importance: Importance::Low, ..PushMessage::default() };
-        let json = payload("phone", &message);
-        assert_eq!((&json["priority"], &json["click"]), (&2.into(), &"https://x/Runbook".into()));
-        assert_eq!(json["actions"].as_array().map(Vec::len), Some(MAX_ACTIONS));
-        let silence = PushMessage { links: vec![link("Silence")], ..PushMessage::default() };
-        assert_eq!(payload("phone", &silence)["click"], "");
-        assert_eq!(json["actions"][0], json!({"action": "view", "label": "Runbook", "url": "https://x/Runbook"}));
     }
 }

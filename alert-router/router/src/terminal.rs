@@ -1,4 +1,4 @@
-//! Questions on the terminal.
+//! Output and questions on the terminal. The answers may also come from a pipe.
 
 use std::io::{self, BufRead as _, IsTerminal as _, Read as _, Write as _};
 
@@ -6,16 +6,19 @@ use anyhow::{Context, Result, bail};
 use gjallarhorn_service::secret::Secret;
 use nix::sys::termios::{LocalFlags, SetArg, Termios, tcgetattr, tcsetattr};
 
-use crate::verbs::print;
-
 /// The longest answer.
 const LIMIT_BYTES: u64 = 4096;
+
+/// Prints an answer; a reader that went away is no failure.
+pub fn print(text: &str) {
+    let _ = io::stdout().write_all(text.as_bytes());
+}
 
 /// Asks for a text. Without an answer, `usual` is used, which is shown in brackets.
 ///
 /// # Errors
 /// Standard input has ended.
-pub(super) fn ask(question: &str, usual: &str) -> Result<String> {
+pub(crate) fn ask(question: &str, usual: &str) -> Result<String> {
     let shown = if usual.is_empty() { "none" } else { usual };
     prompt(&format!("{question} [{shown}]: "))?;
     let answer = line()?;
@@ -26,7 +29,7 @@ pub(super) fn ask(question: &str, usual: &str) -> Result<String> {
 ///
 /// # Errors
 /// Standard input has ended, or the terminal cannot be kept from showing the secret.
-pub(super) fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> {
+pub(crate) fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> {
     let hidden = Hidden::begin()?;
     prompt(&format!("{question} (not shown) [{usual}]: "))?;
     let answer = line();
@@ -41,7 +44,7 @@ pub(super) fn ask_secret(question: &str, usual: &str) -> Result<Option<Secret>> 
 ///
 /// # Errors
 /// Standard input has ended.
-pub(super) fn ask_yes(question: &str, usual: bool) -> Result<bool> {
+pub(crate) fn ask_yes(question: &str, usual: bool) -> Result<bool> {
     loop {
         prompt(&format!("{question} [{}]: ", if usual { "Y/n" } else { "y/N" }))?;
         match line()?.to_lowercase().as_str() {

@@ -1,0 +1,70 @@
+//! What the running router, `check` and `send-test` need of a kind of target.
+
+use std::path::Path;
+use std::pin::Pin;
+
+use anyhow::{Result, bail};
+use gjallarhorn_engine::{Preview, Severity, Target};
+use gjallarhorn_service::secret::SecretFile;
+
+use crate::secrets::Credentials;
+use crate::worker::Workers;
+
+/// A future whose type is not named.
+pub type BoxFuture<'a, T> = Pin<Box<dyn Future<Output = T> + 'a>>;
+
+/// The section of the configuration for one kind of target, with everything that differs between the kinds.
+pub trait Section {
+    /// The targets of this kind: name, capabilities, and who is mentioned.
+    fn targets(&self) -> Vec<(&str, Target)>;
+
+    /// Whether messages leave the router. Only such targets can be checked and tested from the command line.
+    fn is_remote(&self) -> bool {
+        true
+    }
+
+    /// Mistakes that the shape of the file does not exclude, each as a sentence.
+    fn errors(&self) -> Vec<String> {
+        Vec::new()
+    }
+
+    /// The files with secrets.
+    fn secret_files(&self) -> Vec<&SecretFile> {
+        Vec::new()
+    }
+
+    /// The files with additional root certificates.
+    fn certificate_files(&self) -> Vec<&Path> {
+        Vec::new()
+    }
+
+    /// Starts a worker for each target.
+    ///
+    /// # Errors
+    /// A certificate or an address that cannot be used.
+    fn start(&self, workers: &mut Workers) -> Result<()>;
+
+    /// Connects to each server without sending a message: what was checked, and the result.
+    fn check<'a>(&'a self, _credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
+        Box::pin(async { Vec::new() })
+    }
+
+    /// Sends a test message to the target `name`.
+    fn send_test<'a>(
+        &'a self,
+        name: &'a str,
+        _test: &'a TestMessage,
+        _credentials: &'a Credentials,
+    ) -> BoxFuture<'a, Result<()>> {
+        Box::pin(async move { bail!("{name} takes no test messages") })
+    }
+}
+
+/// A message with which a person finds out whether the phone rings.
+#[derive(Clone, Debug)]
+pub struct TestMessage {
+    /// Its severity, by which the phone should ring or not.
+    pub severity: Severity,
+    /// The message in each layout.
+    pub message: Preview,
+}
