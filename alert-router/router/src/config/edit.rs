@@ -9,24 +9,13 @@ use std::ops::Range;
 use gjallarhorn_service::config::parse;
 
 use super::{Config, deprecated};
-use crate::targets::discord::Discord;
-use crate::targets::mail::{Mail, Tls};
-use crate::targets::ntfy::Ntfy;
+use crate::targets::setup::scalar;
 
 /// The sections that can be changed, in the order in which they are appended.
-const SECTIONS: [&str; 11] = [
-    "listen",
-    "external_url",
-    "login",
-    "prometheus",
-    "alertmanagers",
-    "state_dir",
-    "endpoint",
-    "discord",
-    "mail",
-    "ntfy",
-    "heartbeat",
-];
+fn sections() -> impl Iterator<Item = &'static str> {
+    let before = ["listen", "external_url", "login", "prometheus", "alertmanagers", "state_dir", "endpoint"];
+    before.into_iter().chain(Config::KINDS.iter().copied()).chain(["heartbeat"])
+}
 
 /// A changed configuration file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,7 +40,7 @@ pub struct Left {
 pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
     let mut edited = Edited { text: text.to_owned(), left: Vec::new() };
     let mut reached = old.clone();
-    for name in SECTIONS {
+    for name in sections() {
         let (before, wanted) = (section(old, name), section(new, name));
         if before == wanted {
             continue;
@@ -76,7 +65,7 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
 #[must_use]
 pub fn without_own_sections(text: &str, old: &Config) -> Config {
     let mut config = old.clone();
-    for name in SECTIONS {
+    for name in sections() {
         if find(text, name).is_some_and(|place| text[place] == section(old, name)) {
             copy(&Config::default(), &mut config, name);
         }
@@ -124,10 +113,8 @@ fn copy(from: &Config, to: &mut Config, name: &str) {
         "alertmanagers" => to.alertmanagers.clone_from(&from.alertmanagers),
         "state_dir" => to.state_dir.clone_from(&from.state_dir),
         "endpoint" => to.endpoint.clone_from(&from.endpoint),
-        "discord" => to.discord.clone_from(&from.discord),
-        "mail" => to.mail.clone_from(&from.mail),
-        "ntfy" => to.ntfy.clone_from(&from.ntfy),
-        _ => to.heartbeat.clone_from(&from.heartbeat),
+        "heartbeat" => to.heartbeat.clone_from(&from.heartbeat),
+        _ => to.copy_kind(from, name),
     }
 }
 
@@ -148,15 +135,10 @@ fn section(config: &Config, name: &str) -> String {
         "endpoint" if config.endpoint != defaults.endpoint => {
             format!("endpoint:\n  bearer_token_files: [{}]\n", list(&config.endpoint.bearer_token_files))
         }
-        "discord" if !config.discord.is_empty() => {
-            format!("discord:\n{}", config.discord.iter().map(discord).collect::<String>())
-        }
-        "mail" => config.mail.as_ref().map(mail).unwrap_or_default(),
-        "ntfy" if !config.ntfy.is_empty() => format!("ntfy:\n{}", config.ntfy.iter().map(ntfy).collect::<String>()),
         "heartbeat" => config.heartbeat.as_ref().map_or_else(String::new, |heartbeat| {
             format!("heartbeat:\n  url_file: {}\n", scalar(&heartbeat.url_file.to_string()))
         }),
-        _ => String::new(),
+        _ => config.kind_text(name).map(|text| format!("{name}:\n{text}")).unwrap_or_default(),
     }
 }
 
@@ -164,44 +146,8 @@ fn url(name: &str, url: Option<&String>) -> String {
     url.map(|url| format!("{name}: {}\n", scalar(url))).unwrap_or_default()
 }
 
-fn discord((name, discord): (&String, &Discord)) -> String {
-    let http = if discord.allow_http_loopback { "    allow_http_loopback: true\n" } else { "" };
-    format!("  {name}:\n    webhook_url_file: {}\n{http}", scalar(&discord.webhook_url_file.to_string()))
-}
-
-fn ntfy((name, ntfy): (&String, &Ntfy)) -> String {
-    let http = if ntfy.allow_http { "    allow_http: true\n" } else { "" };
-    format!("  {name}:\n    topic_url_file: {}\n{http}", scalar(&ntfy.topic_url_file.to_string()))
-}
-
-fn mail(mail: &Mail) -> String {
-    let server = &mail.server;
-    let mut text = format!("mail:\n  server:\n    host: {}\n", scalar(&server.host));
-    text.extend(server.port.map(|port| format!("    port: {port}\n")));
-    text.push_str(match server.tls {
-        Tls::Starttls => "    tls: starttls\n",
-        Tls::Tls => "    tls: tls\n",
-        Tls::None => "    tls: none\n",
-    });
-    text.extend(server.username.iter().map(|name| format!("    username: {}\n", scalar(name))));
-    text.extend(server.password_file.iter().map(|file| format!("    password_file: {}\n", scalar(&file.to_string()))));
-    text.push_str(&format!("  from: {}\n  to:\n", scalar(&mail.from)));
-    text.extend(mail.to.iter().map(|(name, address)| format!("    {name}: {}\n", scalar(address))));
-    text
-}
-
 fn list<T: ToString>(values: &[T]) -> String {
     values.iter().map(|value| scalar(&value.to_string())).collect::<Vec<_>>().join(", ")
-}
-
-/// A text as YAML: plain if it is a path, a host or an address, otherwise in quotes as in JSON, which YAML contains.
-fn scalar(text: &str) -> String {
-    let is_safe = |letter: char| letter.is_ascii_alphanumeric() || "/._@-".contains(letter);
-    let first = text.starts_with(|letter: char| letter.is_ascii_alphabetic() || letter == '/');
-    if first && text.contains(['/', '.', '@']) && text.chars().all(is_safe) {
-        return text.to_owned();
-    }
-    serde_json::Value::from(text).to_string()
 }
 
 #[cfg(test)]

@@ -23,7 +23,9 @@ use crate::targets::preview::NAME as PREVIEW;
 pub use access::Access;
 pub use heartbeat::Heartbeat;
 pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
-pub use sections::{BasicAuth, Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, Timing};
+pub use sections::{
+    BasicAuth, Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, TargetFlags, Timing,
+};
 
 /// One mistake, as a whole sentence that ends with the offending text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

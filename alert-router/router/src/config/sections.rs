@@ -12,99 +12,131 @@ use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, Deserializer, MapAccess, Visitor};
 
 use super::{Access, Heartbeat, InhibitRule};
-use crate::targets::Section;
-use crate::targets::discord::Discord;
-use crate::targets::mail::Mail;
-use crate::targets::ntfy::Ntfy;
-use crate::targets::preview::Preview;
+use crate::targets::setup::{Kind, Setup};
+use crate::targets::{self, Section};
 
 const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
-/// The whole file. With an empty one the router listens on the loopback address and shows all messages on its preview page.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub struct Config {
-    /// Addresses to listen on.
-    pub listen: Vec<String>,
-    /// The URL at which phones reach the router, for links in messages.
-    pub external_url: Option<String>,
-    /// Whether muting alerts from a page needs a login, and a reload the token. Without this key they do not, and the router warns if
-    /// other machines can reach it.
-    pub login: Option<bool>,
-    /// The URL of Prometheus, for the numbers on the page `/wall`.
-    pub prometheus: Option<String>,
-    /// Its password or token, and its certificate.
-    pub prometheus_access: Access,
-    /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they did not report.
-    pub alertmanagers: Vec<String>,
-    /// Their password or token, and their certificate.
-    pub alertmanager_access: Access,
-    /// The directory of the journal. Keep it on another disk than the pool that is monitored.
-    pub state_dir: PathBuf,
-    /// The webhook endpoint: authentication and size limit.
-    #[serde(alias = "intake")]
-    pub endpoint: Endpoint,
-    /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
-    pub senders: BTreeMap<String, Sender>,
-    /// Discord targets by name.
-    pub discord: BTreeMap<String, Discord>,
-    /// The mail server and the recipients.
-    pub mail: Option<Mail>,
-    /// Topics of ntfy servers by name.
-    pub ntfy: BTreeMap<String, Ntfy>,
-    /// Whether the router's own page shows what was sent.
-    pub preview: Preview,
-    /// Which alerts go to which targets; without it, all go to all.
-    pub routes: RouteNode,
-    /// Which alerts explain which others, as in Alertmanager; without it the rules that are shipped with the alerts.
-    pub inhibit_rules: Option<Vec<InhibitRule>>,
-    /// When notifications are sent.
-    pub timing: Timing,
-    /// How long the journal keeps its rows.
-    #[serde(alias = "keep")]
-    pub retention: Retention,
-    /// A request to an external monitoring service while everything works.
-    pub heartbeat: Option<Heartbeat>,
-    /// Whether metrics whose labels have changed are served with those of the first release instead.
-    pub old_metric_labels: bool,
-}
-
-impl Default for Config {
-    fn default() -> Self {
-        Config {
-            listen: vec!["127.0.0.1:19193".into()],
-            external_url: None,
-            login: None,
-            prometheus: None,
-            prometheus_access: Access::default(),
-            alertmanagers: Vec::new(),
-            alertmanager_access: Access::default(),
-            state_dir: "/var/lib/gjallarhorn-router".into(),
-            endpoint: Endpoint::default(),
-            senders: BTreeMap::new(),
-            discord: BTreeMap::new(),
-            mail: None,
-            ntfy: BTreeMap::new(),
-            preview: Preview(true),
-            routes: RouteNode::default(),
-            inhibit_rules: None,
-            timing: Timing::default(),
-            retention: Retention::default(),
-            heartbeat: None,
-            old_metric_labels: false,
+/// Declares what has a part for each kind of target.
+macro_rules! declare {
+    ($($key:ident: $section:ty,)*) => {
+        /// The whole file. With an empty one the router listens on the loopback address and shows all messages on its preview page.
+        #[derive(Clone, Debug, PartialEq, Deserialize)]
+        #[serde(deny_unknown_fields, default)]
+        pub struct Config {
+            /// Addresses to listen on.
+            pub listen: Vec<String>,
+            /// The URL at which phones reach the router, for links in messages.
+            pub external_url: Option<String>,
+            /// Whether muting alerts from a page needs a login, and a reload the token. Without this key they do not, and the router warns if
+            /// other machines can reach it.
+            pub login: Option<bool>,
+            /// The URL of Prometheus, for the numbers on the page `/wall`.
+            pub prometheus: Option<String>,
+            /// Its password or token, and its certificate.
+            pub prometheus_access: Access,
+            /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they did not report.
+            pub alertmanagers: Vec<String>,
+            /// Their password or token, and their certificate.
+            pub alertmanager_access: Access,
+            /// The directory of the journal. Keep it on another disk than the pool that is monitored.
+            pub state_dir: PathBuf,
+            /// The webhook endpoint: authentication and size limit.
+            #[serde(alias = "intake")]
+            pub endpoint: Endpoint,
+            /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
+            pub senders: BTreeMap<String, Sender>,
+            $(
+                /// The targets of one kind.
+                pub $key: $section,
+            )*
+            /// Which alerts go to which targets; without it, all go to all.
+            pub routes: RouteNode,
+            /// Which alerts explain which others, as in Alertmanager; without it the rules that are shipped with the alerts.
+            pub inhibit_rules: Option<Vec<InhibitRule>>,
+            /// When notifications are sent.
+            pub timing: Timing,
+            /// How long the journal keeps its rows.
+            #[serde(alias = "keep")]
+            pub retention: Retention,
+            /// A request to an external monitoring service while everything works.
+            pub heartbeat: Option<Heartbeat>,
+            /// Whether metrics whose labels have changed are served with those of the first release instead.
+            pub old_metric_labels: bool,
         }
-    }
+
+        impl Default for Config {
+            fn default() -> Self {
+                Config {
+                    listen: vec!["127.0.0.1:19193".into()],
+                    external_url: None,
+                    login: None,
+                    prometheus: None,
+                    prometheus_access: Access::default(),
+                    alertmanagers: Vec::new(),
+                    alertmanager_access: Access::default(),
+                    state_dir: "/var/lib/gjallarhorn-router".into(),
+                    endpoint: Endpoint::default(),
+                    senders: BTreeMap::new(),
+                    $($key: Default::default(),)*
+                    routes: RouteNode::default(),
+                    inhibit_rules: None,
+                    timing: Timing::default(),
+                    retention: Retention::default(),
+                    heartbeat: None,
+                    old_metric_labels: false,
+                }
+            }
+        }
+
+        /// The flags of `setup` that the kinds of targets declare.
+        #[derive(Clone, Debug, Default, clap::Args)]
+        #[group(skip)]
+        pub struct TargetFlags {
+            $(
+                /// Those of one kind.
+                #[command(flatten)]
+                pub $key: <$section as Kind>::Flags,
+            )*
+        }
+
+        impl Config {
+            /// The keys of the sections that name targets.
+            pub(super) const KINDS: &[&str] = &[$(stringify!($key)),*];
+
+            /// The sections that name targets, one for each kind.
+            #[must_use]
+            pub fn sections(&self) -> [&dyn Section; Config::KINDS.len()] {
+                [$(&self.$key),*]
+            }
+
+            /// Lets each kind ask its questions.
+            pub(crate) fn set_up_targets(&mut self, flags: &TargetFlags, setup: &mut Setup) -> anyhow::Result<()> {
+                $(self.$key.set_up(&flags.$key, setup)?;)*
+                Ok(())
+            }
+
+            /// What `setup` writes below the key of a kind, if anything.
+            pub(super) fn kind_text(&self, key: &str) -> Option<String> {
+                let text = match key { $(stringify!($key) => self.$key.text(),)* _ => return None };
+                Some(text).filter(|text| !text.is_empty())
+            }
+
+            pub(super) fn copy_kind(&mut self, from: &Config, key: &str) {
+                $(if key == stringify!($key) { self.$key.clone_from(&from.$key); })*
+            }
+
+            fn changed_kinds(&self, other: &Config) -> Vec<(&'static str, bool)> {
+                vec![$((stringify!($key), self.$key != other.$key)),*]
+            }
+        }
+    };
 }
+targets::with_kinds!(declare);
 
 impl Config {
-    /// The sections that name targets, one for each kind.
-    #[must_use]
-    pub fn sections(&self) -> [&dyn Section; 4] {
-        [&self.discord, &self.mail, &self.ntfy, &self.preview]
-    }
-
     /// The names of the targets outside the router, with their sections.
     pub fn remote_targets(&self) -> impl Iterator<Item = (&str, &dyn Section)> {
         let remote = self.sections().into_iter().filter(|section| section.is_remote());
@@ -143,15 +175,11 @@ impl Config {
             ("state_dir", self.state_dir != other.state_dir),
             ("endpoint", self.endpoint != other.endpoint),
             ("senders", self.senders != other.senders),
-            ("discord", self.discord != other.discord),
-            ("mail", self.mail != other.mail),
-            ("ntfy", self.ntfy != other.ntfy),
-            ("preview", self.preview != other.preview),
             ("retention", self.retention != other.retention),
             ("heartbeat", self.heartbeat != other.heartbeat),
             ("old_metric_labels", self.old_metric_labels != other.old_metric_labels),
         ];
-        changed.into_iter().find_map(|(section, changed)| changed.then_some(section))
+        changed.into_iter().chain(self.changed_kinds(other)).find_map(|(section, changed)| changed.then_some(section))
     }
 }
 

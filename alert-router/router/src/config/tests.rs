@@ -47,7 +47,8 @@ fn the_defaults_of_the_example_are_the_defaults() {
     }
 }
 
-/// Each bad file of the folder says in its first lines (`#> …`) exactly what it is told.
+/// Each bad file of the folder says in its first lines (`#> …`) exactly what it is told. `{kinds}` stands for the keys of
+/// the kinds of targets.
 #[test]
 fn every_bad_file_gets_its_exact_words() {
     let folder = room().join("tests/bad-configs");
@@ -61,7 +62,7 @@ fn every_bad_file_gets_its_exact_words() {
         let wanted: Vec<_> = text.lines().filter_map(|line| line.strip_prefix("#> ")).collect();
         let name = path.file_name().expect("a name").to_string_lossy();
         let told = complaints(&path).replace(&path.display().to_string(), &name);
-        if told != wanted.join("\n") {
+        if told != wanted.join("\n").replace("{kinds}", &format!("`{}`", Config::KINDS.join("`, `"))) {
             wrong.push(format!("{name}:\n{told}\n"));
         }
     }

@@ -1,13 +1,29 @@
-//! The kinds of notification targets, one folder each: configuration section, transport, connection check and test message.
+//! The kinds of notification targets. Each is one folder with its configuration, its questions of `setup`, its part of `check`, its
+//! layout and its transport.
 //!
-//! The engine knows what a target can do ([`gjallarhorn_engine::Capabilities`]), not of which kind it is. To add a kind,
-//! write a folder whose section implements [`Section`] and whose transport implements [`crate::worker::Transport`], and name
-//! the section in `config/sections.rs`.
+//! The engine knows what a target can do ([`gjallarhorn_engine::Capabilities`]), not of which kind it is. To add a kind, write a
+//! folder whose section implements [`Section`] and [`setup::Kind`], and name it in this file.
+
+mod section;
+pub mod setup;
+
+pub use section::{BoxFuture, Section, TestMessage};
 
 pub mod discord;
 pub mod mail;
 pub mod ntfy;
 pub mod preview;
-mod section;
 
-pub use section::{BoxFuture, Section, TestMessage};
+/// Calls the macro `$then` with all kinds, in the order in which `setup` asks for them: the key in the configuration, and the type
+/// of its section.
+macro_rules! with_kinds {
+    ($then:ident) => {
+        $then! {
+            discord: BTreeMap<String, targets::discord::Discord>,
+            mail: Option<targets::mail::Mail>,
+            ntfy: BTreeMap<String, targets::ntfy::Ntfy>,
+            preview: targets::preview::Preview,
+        }
+    };
+}
+pub(crate) use with_kinds;

@@ -4,7 +4,7 @@ use std::path::Path;
 use std::pin::Pin;
 
 use anyhow::{Result, bail};
-use gjallarhorn_engine::{Preview, Severity, Target};
+use gjallarhorn_engine::{Importance, Outcome, Preview, PushMessage, Severity, Target};
 use gjallarhorn_service::secret::SecretFile;
 
 use crate::secrets::Credentials;
@@ -67,4 +67,30 @@ pub struct TestMessage {
     pub severity: Severity,
     /// The message in each layout.
     pub message: Preview,
+}
+
+impl TestMessage {
+    /// The test as a push notification.
+    #[must_use]
+    pub fn push(&self) -> PushMessage {
+        let importance = match self.severity {
+            Severity::Critical => Importance::High,
+            Severity::Warning => Importance::Normal,
+            Severity::Info => Importance::Low,
+        };
+        let (title, text) = (format!("🧪 {}", self.message.line), "This is a test.".to_owned());
+        PushMessage { title, text, importance, ..PushMessage::default() }
+    }
+}
+
+/// The result of a test message that had this outcome.
+pub(super) fn delivered(outcome: Outcome) -> Result<()> {
+    match outcome {
+        Outcome::Delivered { .. } => Ok(()),
+        Outcome::Refused { reason }
+        | Outcome::Retry { reason, .. }
+        | Outcome::Gone { reason }
+        | Outcome::Ambiguous { reason } => bail!("{reason}"),
+        Outcome::MessageGone => bail!("the message is gone"),
+    }
 }

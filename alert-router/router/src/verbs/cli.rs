@@ -6,6 +6,8 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 use gjallarhorn_release::{Destination, VERSION};
 use gjallarhorn_service::log;
 
+use crate::config::TargetFlags;
+
 const EXAMPLES: &str = "\
 Examples:
   gjallarhorn-router                                  receive alerts on 127.0.0.1:19193 and send them to the targets
@@ -72,6 +74,7 @@ pub struct Options {
 
 /// What to do.
 #[derive(Clone, Debug, Subcommand)]
+#[expect(clippy::large_enum_variant, reason = "a process has one")]
 pub enum Verb {
     /// Receive alerts and send them to the targets; this is also what runs without a command
     Serve,
@@ -181,27 +184,31 @@ pub struct CheckOptions {
 /// Flags of `setup`.
 #[derive(Clone, Debug, Default, Args)]
 pub struct SetupOptions {
-    /// File with the URL of a Discord webhook
-    #[arg(long, value_name = "FILE")]
+    // These fields were released. They take the values of flags that the kinds declare, and `target_flags` gives them back.
+    /// The value of `--discord-webhook-url-file`.
+    #[arg(from_global)]
     pub discord_webhook_url_file: Option<PathBuf>,
-    /// Mail server: HOST or HOST:PORT. Port 465 is TLS, every other one STARTTLS; on this machine neither
-    #[arg(long, value_name = "SERVER", requires = "mail_to")]
+    /// The value of `--mail-server`.
+    #[arg(from_global)]
     pub mail_server: Option<String>,
-    /// Address that gets the alerts by mail
-    #[arg(long, value_name = "ADDRESS", requires = "mail_server")]
+    /// The value of `--mail-to`.
+    #[arg(from_global)]
     pub mail_to: Option<String>,
-    /// Address that the mails come from [default: that of --mail-to]
-    #[arg(long, value_name = "ADDRESS", requires = "mail_server")]
+    /// The value of `--mail-from`.
+    #[arg(from_global)]
     pub mail_from: Option<String>,
-    /// User name at the mail server
-    #[arg(long, value_name = "NAME", requires = "mail_password_file")]
+    /// The value of `--mail-username`.
+    #[arg(from_global)]
     pub mail_username: Option<String>,
-    /// File with the password for the mail server
-    #[arg(long, value_name = "FILE", requires = "mail_username")]
+    /// The value of `--mail-password-file`.
+    #[arg(from_global)]
     pub mail_password_file: Option<PathBuf>,
-    /// File with the URL of an ntfy topic, such as https://ntfy.sh/TOPIC
-    #[arg(long, value_name = "FILE")]
+    /// The value of `--ntfy-topic-url-file`.
+    #[arg(from_global)]
     pub ntfy_topic_url_file: Option<PathBuf>,
+    /// The flags of each kind of target.
+    #[command(flatten)]
+    pub targets: TargetFlags,
     /// File with a URL that is requested every minute while the router works, at a service that alerts you when that stops
     #[arg(long, value_name = "FILE")]
     pub heartbeat_url_file: Option<PathBuf>,
@@ -214,6 +221,21 @@ pub struct SetupOptions {
     /// Remove what `setup` has written; what you changed yourself stays
     #[arg(long)]
     pub undo: bool,
+}
+
+impl SetupOptions {
+    /// The flags of each kind of target, also those that have a field of their own.
+    pub(super) fn target_flags(&self) -> TargetFlags {
+        let mut flags = self.targets.clone();
+        flags.discord.discord_webhook_url_file.clone_from(&self.discord_webhook_url_file);
+        flags.mail.mail_server.clone_from(&self.mail_server);
+        flags.mail.mail_to.clone_from(&self.mail_to);
+        flags.mail.mail_from.clone_from(&self.mail_from);
+        flags.mail.mail_username.clone_from(&self.mail_username);
+        flags.mail.mail_password_file.clone_from(&self.mail_password_file);
+        flags.ntfy.ntfy_topic_url_file.clone_from(&self.ntfy_topic_url_file);
+        flags
+    }
 }
 
 /// What `render` prints.

@@ -9,6 +9,7 @@ pub mod quotas;
 pub mod rate_limiter;
 pub mod request;
 pub mod response;
+mod setup;
 pub mod transport;
 pub mod webhook_url;
 

@@ -4,6 +4,7 @@
 //! never more than one recipient per transaction, because a server that refuses one must not keep the others waiting.
 
 pub mod message;
+mod setup;
 pub mod smtp;
 pub mod smtp_error;
 mod stream;

@@ -1,6 +1,7 @@
 //! Topics of an ntfy server as notification targets. <https://docs.ntfy.sh/publish/#publish-as-json>
 
 mod layout;
+mod setup;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -8,11 +9,12 @@ use std::sync::Arc;
 
 use anyhow::{Context, Result, bail};
 use gjallarhorn_client::{Client, Delivery as Sent, Error, ErrorKind, Method, Proxies, Request, Response, Settings};
-use gjallarhorn_engine::{Capabilities, Draft, Importance, Notification, Outcome, PushMessage, Severity, Target};
+use gjallarhorn_engine::{Capabilities, Draft, Notification, Outcome, PushMessage, Target};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::section::delivered;
 use super::{BoxFuture, Section, TestMessage};
 use crate::secrets::{Credentials, Secrets};
 use crate::worker::{Delivery, Transport, Workers};
@@ -73,21 +75,7 @@ impl Section for BTreeMap<String, Ntfy> {
         credentials: &'a Credentials,
     ) -> BoxFuture<'a, Result<()>> {
         Box::pin(async move {
-            let importance = match test.severity {
-                Severity::Critical => Importance::High,
-                Severity::Warning => Importance::Normal,
-                Severity::Info => Importance::Low,
-            };
-            let (title, text) = (format!("🧪 {}", test.message.line), "This is a test.".to_owned());
-            let message = PushMessage { title, text, importance, ..PushMessage::default() };
-            match self.get(name).context("no such target")?.topic(credentials)?.send(&message).await {
-                Outcome::Delivered { .. } => Ok(()),
-                Outcome::Refused { reason }
-                | Outcome::Retry { reason, .. }
-                | Outcome::Gone { reason }
-                | Outcome::Ambiguous { reason } => bail!("{reason}"),
-                Outcome::MessageGone => bail!("the message is gone"),
-            }
+            delivered(self.get(name).context("no such target")?.topic(credentials)?.send(&test.push()).await)
         })
     }
 }

@@ -13,6 +13,7 @@ use gjallarhorn_engine::{Draft, Notification, Outcome, Target};
 use serde::Deserialize;
 
 use super::Section;
+use super::setup::{Kind, Setup};
 use crate::journal_rows::kind_words;
 use crate::shared::Shared;
 use crate::worker::{Delivery, Transport, Workers};
@@ -25,6 +26,25 @@ pub const NAME: &str = "preview";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(transparent)]
 pub struct Preview(pub bool);
+
+impl Default for Preview {
+    fn default() -> Self {
+        Preview(true)
+    }
+}
+
+/// `setup` has no flag and no question about it.
+impl Kind for Preview {
+    type Flags = ();
+
+    fn set_up(&mut self, (): &(), _: &mut Setup) -> Result<()> {
+        Ok(())
+    }
+
+    fn text(&self) -> String {
+        String::new()
+    }
+}
 
 impl Section for Preview {
     fn targets(&self) -> Vec<(&str, Target)> {

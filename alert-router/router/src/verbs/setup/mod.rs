@@ -1,10 +1,9 @@
 //! `setup`: asks for targets, checks them, writes configuration and secrets, restarts the service and rings the phone.
 //!
-//! [`questions`] fills a [`draft`], in which every target was checked live. [`files`] writes it, [`service`] restarts the
+//! [`questions`] makes the new configuration; each kind of target asks its own. [`files`] writes it, [`service`] restarts the
 //! router, and [`alertmanager`] says what Alertmanager needs. Nothing is written before all questions are answered.
 
 mod alertmanager;
-mod draft;
 mod files;
 mod questions;
 mod servers;
@@ -22,9 +21,9 @@ use super::{FAILED, WRONG, complain, print, send_test, serve};
 use crate::config::edit::{Edited, Left, edit, without_own_sections};
 use crate::config::{self, Config};
 use crate::serve::reload::{DEFAULT_FILE, Source};
+use crate::targets::setup::Setup;
 use crate::terminal::ask_yes;
 pub use alertmanager::receiver;
-use draft::Draft;
 use files::Change;
 
 /// The first line of a new configuration file.
@@ -75,24 +74,24 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let mut draft = Draft { config: old.clone(), secrets: Vec::new(), folder };
-    questions::ask_all(&mut draft, options, flags)?;
-    if draft.config.remote_targets().next().is_none() {
+    let (mut new, mut setup) = (old.clone(), Setup { asks: !flags.yes, secrets: Vec::new(), folder });
+    questions::ask_all(&mut new, &mut setup, options, flags)?;
+    if new.remote_targets().next().is_none() {
         bail!("nothing was changed: no target for alerts was named. Discord, a mail server or ntfy is needed");
     }
-    if let Some(complaint) = config::check(&draft.config, false).first() {
+    if let Some(complaint) = config::check(&new, false).first() {
         bail!("{complaint}");
     }
     let mut changes: Vec<Change> =
-        draft.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
-    for token in draft.config.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
+        setup.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
+    for token in new.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
         if !old.endpoint.bearer_token_files.iter().any(|file| Path::new(&file.to_string()) == token) && !token.exists()
         {
             changes.push(Change::Secret(token, files::new_token()?));
         }
     }
     let text = read(path)?;
-    let edited = edit(text.as_deref().unwrap_or(HEADER), old, &draft.config);
+    let edited = edit(text.as_deref().unwrap_or(HEADER), old, &new);
     if text.as_ref() != Some(&edited.text) {
         changes.push(Change::Text(path.to_owned(), edited.text.clone()));
     }
@@ -101,14 +100,14 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
     }
     left_to_person(path, &edited)?;
     if flags.dry_run {
-        print(&alertmanager::instructions(&draft.config));
+        print(&alertmanager::instructions(&new));
         return Ok(());
     }
     ring(path, flags)?;
-    if draft.config.login == Some(true) {
+    if new.login == Some(true) {
         print(LOGIN);
     }
-    print(&alertmanager::instructions(&draft.config));
+    print(&alertmanager::instructions(&new));
     Ok(())
 }
 

@@ -6,7 +6,6 @@ use anyhow::{Result, bail};
 use gjallarhorn_client::{Client, Method, Request, Settings};
 use gjallarhorn_service::runtime;
 
-use super::draft::Draft;
 use crate::config::Config;
 use crate::pages::access::is_open;
 use crate::terminal::ask;
@@ -26,8 +25,7 @@ const ALERTMANAGER: Server = Server { name: "Alertmanager", port: 9093, path: "/
 ///
 /// # Errors
 /// Standard input has ended.
-pub(super) fn find_all(draft: &mut Draft, ask: bool) -> Result<()> {
-    let config = &mut draft.config;
+pub(super) fn find_all(config: &mut Config, ask: bool) -> Result<()> {
     if config.prometheus.is_none() {
         config.prometheus = find(&PROMETHEUS, ask)?;
     }
