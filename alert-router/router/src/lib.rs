@@ -5,7 +5,6 @@
 //! [`worker`] sends it through the transport of its target ([`targets`]), and the outcome comes back as an event. [`serve`]
 //! puts the parts together, [`verbs`] is the command line.
 
-pub mod alertmanagers;
 pub mod api;
 pub mod clock;
 pub mod config;
@@ -26,3 +25,6 @@ mod terminal;
 pub mod time;
 pub mod verbs;
 pub mod worker;
+
+/// The released path of [`api::alertmanager`].
+pub use api::alertmanager as alertmanagers;

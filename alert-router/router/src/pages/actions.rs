@@ -10,7 +10,7 @@ use gjallarhorn_service::http::{Answer, Head, Request, Route};
 use super::notice::Notice;
 use super::signed::{self, Key};
 use super::{ago, close};
-use crate::alertmanagers::Alertmanagers;
+use crate::api::alertmanager::Alertmanagers;
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
 

@@ -4,7 +4,6 @@
 //! believes that the router has it, although the router's journal is gone. So its API is asked every minute, and [`Comparison`] finds
 //! the differences.
 
-mod answer;
 mod comparison;
 
 use std::sync::Arc;
@@ -15,11 +14,11 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 use tracing::{info, warn};
 
-pub use answer::{Answer, Group, Silence};
 use comparison::Sender;
 pub use comparison::{Comparison, Differences};
 
-use crate::alertmanagers::Alertmanagers;
+use crate::api::alertmanager::{Alert, Alertmanagers};
+pub use crate::api::alertmanager::{Answer, Group, Silence};
 use crate::endpoint::{DEFAULT_SENDER, WebhookEndpoint};
 
 /// Between two comparisons.
@@ -55,7 +54,7 @@ pub fn start(alertmanagers: Alertmanagers, endpoint: Arc<WebhookEndpoint>, tasks
 
 /// What the engine knows of each sender. The default sender comes first, also if it has sent nothing.
 fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
-    let listed: Vec<_> = answer.alerts().map(answer::Alert::firing).collect();
+    let listed: Vec<_> = answer.alerts().map(Alert::firing).collect();
     let others = engine.senders().map(|(name, _)| name).filter(|name| *name != DEFAULT_SENDER);
     let sender = |name: &str| Sender {
         name: name.to_owned(),

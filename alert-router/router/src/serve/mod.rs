@@ -23,7 +23,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tracing::{info, warn};
 
-use crate::alertmanagers::Alertmanagers;
+use crate::api::alertmanager::Alertmanagers;
 use crate::config::Config;
 use crate::endpoint::auth::Authentication;
 use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};

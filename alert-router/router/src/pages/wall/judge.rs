@@ -8,7 +8,8 @@ use std::collections::BTreeMap;
 use gjallarhorn_engine::{Labels, Severity, Timestamp};
 
 use super::numbers::KNOWN_FOR;
-use super::tiles::{Kind, Places, Series, State, Tile};
+use super::tile::{Kind, Places, State, Tile};
+use crate::api::prometheus::Series;
 use crate::pages::runbooks;
 
 /// The three have different labels, so `or` keeps all series. Info alerts colour nothing, and there may be thousands about data without a

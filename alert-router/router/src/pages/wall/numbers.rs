@@ -1,6 +1,6 @@
 //! The queries for the numbers on the tiles.
 
-use super::tiles::{Fact, Kind};
+use super::tile::{Fact, Kind};
 
 /// A query with one series for each tile.
 pub(super) struct Query {

@@ -3,13 +3,11 @@
 use std::time::Duration;
 
 use gjallarhorn_client::{Error, Settings};
-use serde::Deserialize;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
-use url::form_urlencoded::Serializer;
 
-use super::tiles::{Series, Tile, queries, tiles};
-use crate::api::Api;
+use super::tiles::{Tile, queries, tiles};
+use crate::api::{self, Api};
 use crate::config::{Access, Config};
 use crate::secrets::Credentials;
 
@@ -37,16 +35,6 @@ pub struct Numbers {
 pub struct Prometheus {
     api: Api,
     last: Mutex<Option<(Instant, Numbers)>>,
-}
-
-#[derive(Deserialize)]
-struct Response {
-    data: Data,
-}
-
-#[derive(Deserialize)]
-struct Data {
-    result: Vec<Series>,
 }
 
 impl Prometheus {
@@ -95,23 +83,10 @@ impl Prometheus {
     async fn ask(&self) -> Result<Numbers, String> {
         let mut responses = Vec::new();
         for query in queries() {
-            responses.push(self.query(&query).await?);
+            responses.push(api::prometheus::query(&self.api, &query).await?);
         }
         let (tiles, has_rules) = tiles(&responses);
         let problem = (!has_rules).then(|| NO_RULES.to_owned());
         Ok(Numbers { tiles, problem })
-    }
-
-    async fn query(&self, query: &str) -> Result<Vec<Series>, String> {
-        let word = |error: Error| error.kind.word().replace('_', " ");
-        let query = Serializer::new(String::new()).append_pair("query", query).finish();
-        let response = self.api.get(&format!("/api/v1/query?{query}")).await.map_err(word)?;
-        match response.status {
-            200 => {}
-            status @ (401 | 403) => return Err(format!("status {status}, see prometheus_access")),
-            status => return Err(format!("status {status}")),
-        }
-        let response: Response = serde_json::from_slice(&response.body).map_err(|_| "not its API".to_owned())?;
-        Ok(response.data.result)
     }
 }

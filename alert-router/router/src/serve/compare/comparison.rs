@@ -15,7 +15,7 @@ use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppre
 use serde_json::Value;
 use tokio::time::Instant;
 
-use super::answer::{Alert, Answer, Group};
+use crate::api::alertmanager::{Alert, Answer, Group};
 
 /// An alert must be missing, or be back, for this long. Two comparisons then agree, and no webhook about it is on its way any more.
 const GONE_AFTER: Duration = Duration::from_secs(55);

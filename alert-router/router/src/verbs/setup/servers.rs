@@ -3,11 +3,13 @@
 use std::net::{Ipv4Addr, UdpSocket};
 
 use anyhow::{Result, bail};
-use gjallarhorn_client::{Client, Method, Request, Settings};
+use gjallarhorn_client::Settings;
 use gjallarhorn_service::runtime;
 
-use crate::config::Config;
+use crate::api::Api;
+use crate::config::{Access, Config};
 use crate::pages::access::is_open;
+use crate::secrets::Credentials;
 use crate::terminal::ask;
 use crate::verbs::{local, print};
 
@@ -68,9 +70,8 @@ fn optional(question: &str, usual: &str) -> Result<Option<String>> {
 impl Server {
     /// Whether the server is at this URL.
     fn answers_at(&self, url: &str) -> Result<()> {
-        let request = Request::new(Method::GET, &format!("{}{}", url.trim_end_matches('/'), self.path))?;
-        let client = Client::new(Settings { plain_anywhere: true, ..Settings::default() })?;
-        let response = runtime::block_on(async { anyhow::Ok(client.send(request).await) })??;
+        let server = Api::new(url, &Access::default(), &Credentials::default(), Settings::default())?;
+        let response = runtime::block_on(async { anyhow::Ok(server.get(self.path).await) })??;
         if response.status != 200 {
             bail!("{} does not answer at {url}: status {}", self.name, response.status);
         }

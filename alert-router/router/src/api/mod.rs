@@ -1,6 +1,9 @@
-//! The HTTP API of Prometheus or Alertmanager, with the password and the certificate that it needs.
+//! The clients of Prometheus and Alertmanager. [`Api`] is one such server, with the password and the certificate that it needs.
 //!
 //! These servers belong to the cluster, so they are never asked through a proxy.
+
+pub mod alertmanager;
+pub mod prometheus;
 
 use std::sync::Arc;
 

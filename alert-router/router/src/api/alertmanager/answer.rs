@@ -13,24 +13,24 @@ const MAX_EVIDENCE: usize = 128 << 10;
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
 pub struct Group {
-    pub(super) labels: Value,
-    pub(super) receiver: Receiver,
-    pub(super) alerts: Vec<Alert>,
+    pub(crate) labels: Value,
+    pub(crate) receiver: Receiver,
+    pub(crate) alerts: Vec<Alert>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Receiver {
-    pub(super) name: String,
+pub(crate) struct Receiver {
+    pub(crate) name: String,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(super) struct Alert {
-    pub(super) fingerprint: String,
-    pub(super) status: Status,
-    pub(super) labels: BTreeMap<String, String>,
-    pub(super) annotations: Value,
+pub(crate) struct Alert {
+    pub(crate) fingerprint: String,
+    pub(crate) status: Status,
+    pub(crate) labels: BTreeMap<String, String>,
+    pub(crate) annotations: Value,
     starts_at: Value,
     #[serde(rename = "generatorURL")]
     generator_url: Value,
@@ -38,8 +38,8 @@ pub(super) struct Alert {
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
-pub(super) struct Status {
-    pub(super) state: String,
+pub(crate) struct Status {
+    pub(crate) state: String,
     /// The ids of silences.
     silenced_by: Vec<String>,
     /// The time intervals that mute it. Versions before 0.28 do not say.
@@ -55,11 +55,11 @@ pub struct Silence {
 }
 
 impl Alert {
-    pub(super) fn is_watchdog(&self) -> bool {
+    pub(crate) fn is_watchdog(&self) -> bool {
         self.labels.get("alertname").is_some_and(|name| name == "Watchdog")
     }
 
-    pub(super) fn is_critical(&self) -> bool {
+    pub(crate) fn is_critical(&self) -> bool {
         Severity::of(&self.labels) == Severity::Critical
     }
 
@@ -69,24 +69,24 @@ impl Alert {
     }
 
     /// Whether a person should hear of it. The Watchdog alert must arrive as a webhook, or nobody would notice that webhooks do not.
-    pub(super) fn is_sent(&self) -> bool {
+    pub(crate) fn is_sent(&self) -> bool {
         self.is_active()
             && !self.is_watchdog()
             && self.labels.get("alertname").is_none_or(|name| name != "InfoInhibitor")
     }
 
     /// Whether its annotations were made with data.
-    pub(super) fn sees_fault(&self) -> bool {
+    pub(crate) fn sees_fault(&self) -> bool {
         self.annotations["evidence"].as_str().is_none_or(|evidence| evidence.trim_start().starts_with("fault "))
     }
 
-    pub(super) fn start(&self) -> Option<Timestamp> {
+    pub(crate) fn start(&self) -> Option<Timestamp> {
         let start: jiff::Timestamp = self.starts_at.as_str()?.parse().ok()?;
         Some(Timestamp(start.as_millisecond()))
     }
 
     /// The alert as the engine knows it, with no annotation but its evidence.
-    pub(super) fn firing(&self) -> gjallarhorn_engine::Alert {
+    pub(crate) fn firing(&self) -> gjallarhorn_engine::Alert {
         let evidence = self.annotations["evidence"].as_str().filter(|text| text.len() <= MAX_EVIDENCE);
         gjallarhorn_engine::Alert {
             labels: self.labels.clone(),
@@ -98,7 +98,7 @@ impl Alert {
     }
 
     /// Why Alertmanager does not send it. Of several silences the last one counts.
-    pub(super) fn suppression(&self, silences: &[Silence]) -> Option<Suppression> {
+    pub(crate) fn suppression(&self, silences: &[Silence]) -> Option<Suppression> {
         let is_own = |silence: &&Silence| self.status.silenced_by.contains(&silence.id);
         let end = silences.iter().filter(is_own).map(|silence| Timestamp(silence.ends_at.as_millisecond())).max();
         (!self.is_active()).then(|| end.map_or(Suppression::Inhibited, Suppression::Silenced))
@@ -122,7 +122,7 @@ impl Answer {
         self.alerts().any(|alert| alert.labels == *labels)
     }
 
-    pub(super) fn alerts(&self) -> impl Iterator<Item = &Alert> {
+    pub(crate) fn alerts(&self) -> impl Iterator<Item = &Alert> {
         self.groups.iter().flat_map(|group| &group.alerts)
     }
 
@@ -133,7 +133,7 @@ impl Answer {
     }
 
     /// Whether an alert that looks active may be muted. A route is indented, and the list of all intervals is not.
-    pub(super) fn may_mute_unseen(&self) -> bool {
+    pub(crate) fn may_mute_unseen(&self) -> bool {
         let is_of_route = |line: &str| {
             let key = line.trim_start_matches([' ', '-']);
             key.len() < line.len()
@@ -151,14 +151,14 @@ impl Answer {
 
 impl Group {
     /// The group with only some of its alerts.
-    pub(super) fn only(&self, is_wanted: impl FnMut(&Alert) -> bool) -> Group {
+    pub(crate) fn only(&self, is_wanted: impl FnMut(&Alert) -> bool) -> Group {
         let mut group = self.clone();
         group.alerts.retain(is_wanted);
         group
     }
 
     /// The webhook that Alertmanager sends about this group.
-    pub(super) fn webhook(&self) -> Value {
+    pub(crate) fn webhook(&self) -> Value {
         let alert = |alert: &Alert| {
             json!({"status": "firing", "fingerprint": alert.fingerprint, "labels": alert.labels, "annotations": alert.annotations,
                    "startsAt": alert.starts_at, "generatorURL": alert.generator_url})

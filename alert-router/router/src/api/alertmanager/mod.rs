@@ -1,5 +1,7 @@
 //! The API of all Alertmanagers that send to this router.
 
+mod answer;
+
 use anyhow::{Context as _, Result, anyhow, bail};
 use gjallarhorn_client::{Response, Settings};
 use gjallarhorn_engine::{Labels, Timestamp};
@@ -7,10 +9,11 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use crate::api::Api;
+use super::Api;
 use crate::config::{Access, Config};
 use crate::secrets::Credentials;
-use crate::serve::compare::{Answer, Group, Silence};
+pub(crate) use answer::Alert;
+pub use answer::{Answer, Group, Silence};
 
 /// The largest answer.
 const LIMIT_BYTES: usize = 16 << 20;
