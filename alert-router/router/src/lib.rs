@@ -15,6 +15,7 @@ pub mod journal;
 pub mod journal_rows;
 pub mod ledger;
 pub mod metrics;
+mod names;
 pub mod pages;
 pub mod replay;
 pub mod secrets;

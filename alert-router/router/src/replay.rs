@@ -5,9 +5,9 @@ use gjallarhorn_service::failure::chain;
 use tracing::error;
 
 use crate::journal::load::StoredEvent;
+use crate::journal::rows::{self, CONFIGURED, OLD_CONFIGURED};
 use crate::journal::writer::Note;
 use crate::journal::{Entry, Loss, StoredState};
-use crate::journal_rows::{self, CONFIGURED, OLD_CONFIGURED};
 
 /// The result of a replay.
 #[derive(Debug)]
@@ -76,11 +76,11 @@ impl Replay {
 
 /// The size of a webhook was checked when it was accepted, against a limit that may be above the default.
 fn read(row: &StoredEvent) -> Option<Event> {
-    journal_rows::read(row, &Limits { bytes: usize::MAX, ..Limits::default() })
+    rows::read(row, &Limits { bytes: usize::MAX, ..Limits::default() })
 }
 
 fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
-    let rows = journal_rows::apply(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
+    let rows = rows::apply(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
     if row.kind == OLD_CONFIGURED {
         engine.believe_every_end();
     }
@@ -95,5 +95,5 @@ fn apply_format_1(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> 
         Format1Event::Current(event) => event,
         Format1Event::Silent { .. } => Event::Clock,
     };
-    Some(journal_rows::ledger_rows(row.seq, at, &event, &decisions))
+    Some(rows::ledger_rows(row.seq, at, &event, &decisions))
 }

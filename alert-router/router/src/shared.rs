@@ -7,9 +7,9 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use crate::clock::Clock;
-use crate::config::is_name;
 use crate::endpoint::arrivals::{Arrivals, Report};
 use crate::metrics::Metrics;
+use crate::names::is_name;
 use crate::targets::preview::messages::Messages;
 
 /// Shared by the webhook endpoint, the workers, the pages and the event loop. Only the event loop changes the engine.

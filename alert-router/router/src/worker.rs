@@ -16,7 +16,7 @@ use tracing::{info, warn};
 use crate::event_loop::EventSender;
 use crate::journal::Entry;
 use crate::journal::load::StoredRateLimit;
-use crate::journal_rows::{kind_words, outcome_words};
+use crate::journal::rows::{kind_words, outcome_words};
 use crate::secrets::Credentials;
 use crate::shared::Shared;
 

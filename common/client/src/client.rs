@@ -14,59 +14,8 @@ use tokio::time::Instant;
 use crate::connect::{Connection, Wire, connect, within};
 use crate::error::{Error, ErrorKind, Stage, innermost};
 use crate::message::{Peer, Request, Response};
-use crate::proxy::Proxies;
-use crate::tls::{Identity, Tls};
-
-/// Settings of a client.
-#[derive(Clone, Debug)]
-pub struct Settings {
-    /// The timeout of a request, from the DNS lookup to the last byte of the response.
-    pub deadline: Duration,
-    /// The largest body of a response, in bytes.
-    pub body_limit: usize,
-    /// Additional root certificates, or the self-signed certificate of the server (PEM).
-    pub extra_roots: Option<Vec<u8>>,
-    /// Accepts only this certificate (PEM), whoever signed it and whatever its name: that of a server on this machine.
-    pub only_certificate: Option<Vec<u8>>,
-    /// Accepts every certificate. Only for a protocol that authenticates and encrypts its messages itself.
-    pub any_certificate: bool,
-    /// The name that the certificate of a server must have, in place of the host of the URL.
-    pub server_name: Option<String>,
-    /// The client certificate, for servers that ask for one.
-    pub identity: Option<Identity>,
-    /// Allows `http://` to this machine: 127.0.0.0/8, `::1` and `localhost`.
-    pub plain_loopback: bool,
-    /// Allows `http://` to this machine and to private addresses.
-    pub plain_local: bool,
-    /// Allows `http://` to every host: only for servers in the local network whose URL and responses are not secret.
-    pub plain_anywhere: bool,
-    /// The proxies for hosts on the internet.
-    pub proxies: Proxies,
-    /// How long an idle connection is kept open.
-    pub idle: Duration,
-    /// The header `User-Agent`.
-    pub user_agent: String,
-}
-
-impl Default for Settings {
-    fn default() -> Settings {
-        Settings {
-            deadline: Duration::from_secs(15),
-            body_limit: 256 * 1024,
-            extra_roots: None,
-            only_certificate: None,
-            any_certificate: false,
-            server_name: None,
-            identity: None,
-            plain_loopback: false,
-            plain_local: false,
-            plain_anywhere: false,
-            proxies: Proxies::default(),
-            idle: Duration::from_secs(60),
-            user_agent: concat!("gjallarhorn/", env!("CARGO_PKG_VERSION")).to_owned(),
-        }
-    }
-}
+use crate::settings::Settings;
+use crate::tls::Tls;
 
 /// An HTTP client. Clones share their connections.
 #[derive(Clone)]

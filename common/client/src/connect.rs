@@ -16,10 +16,10 @@ use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout, timeout_at};
 
 use crate::blocking::LOOKUPS;
-use crate::client::Settings;
 use crate::error::{Error, ErrorKind, Stage, innermost};
 use crate::message::Peer;
 use crate::proxy::{Proxy, are_local};
+use crate::settings::Settings;
 use crate::tls::Tls;
 
 /// The largest size of the headers of a response.

@@ -26,6 +26,7 @@ mod error;
 mod message;
 mod probe;
 mod proxy;
+mod settings;
 mod tls;
 mod trust;
 
@@ -34,12 +35,13 @@ pub use hyper::Method;
 pub use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
 
 pub use crate::blocking::Blocking;
-pub use crate::client::{Client, Settings};
+pub use crate::client::Client;
 pub use crate::error::{Delivery, Error, ErrorKind, Stage};
 pub use crate::message::{Request, Response};
 pub use crate::probe::{Probed, probe};
 pub use crate::proxy::Proxies;
-pub use crate::tls::{Identity, Tls, TlsStream};
+pub use crate::settings::{Identity, Settings};
+pub use crate::tls::{Tls, TlsStream};
 
 #[cfg(test)]
 mod tests;

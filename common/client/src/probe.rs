@@ -7,10 +7,11 @@ use std::time::Duration;
 use hyper::header::HeaderValue;
 use tokio::time::Instant;
 
-use crate::client::{Settings, broken};
+use crate::client::broken;
 use crate::connect::{connect, within};
 use crate::error::{Error, Stage};
 use crate::message::{Peer, Request};
+use crate::settings::Settings;
 use crate::tls::Tls;
 
 /// What a server answers.

@@ -1,7 +1,7 @@
 //! The TLS configuration and the handshake.
 
+use std::io;
 use std::sync::{Arc, OnceLock};
-use std::{fmt, io};
 
 use rustls::ClientConfig;
 use rustls::client::Resumption;
@@ -13,27 +13,12 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio_rustls::TlsConnector;
 pub use tokio_rustls::client::TlsStream;
 
-use crate::client::Settings;
 use crate::error::{Error, ErrorKind, Stage, innermost};
+use crate::settings::{Identity, Settings};
 use crate::trust::{self, Trusted, Verifier};
 
 /// The largest number of TLS sessions that are kept for resumption.
 const SESSIONS: usize = 16;
-
-/// A client certificate with its private key, both PEM. `Debug` shows neither.
-#[derive(Clone, PartialEq, Eq)]
-pub struct Identity {
-    /// The certificate, and those that signed it if the server does not know them.
-    pub certificates: Vec<u8>,
-    /// Its private key: PKCS #8, PKCS #1 or SEC 1.
-    pub key: Vec<u8>,
-}
-
-impl fmt::Debug for Identity {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str("***")
-    }
-}
 
 /// TLS 1.2 and 1.3 with ring. Trusts the root certificates of Mozilla and of the system, and additional ones.
 #[derive(Clone, Debug)]

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use super::Context;
 use super::changes::add_to_timeline;
-use super::evidence::last_sent;
 use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId};
 use crate::state::certainty::{Doubt, Ending, Reason};
@@ -15,6 +14,8 @@ use crate::webhook::evidence::Evidence;
 
 /// After this much doubt an alert is unknown. A restart of an exporter or a host takes less.
 pub(super) const UNKNOWN_AFTER: Duration = Duration::from_secs(5 * 60);
+/// How long Alertmanager keeps an alert that Prometheus no longer sends.
+const EXPIRY: Duration = Duration::from_secs(240);
 
 /// What happened to the alerts of one group.
 #[derive(Default)]
@@ -172,4 +173,9 @@ impl Group {
         };
         context.log.record(kind, reason).group(id).alerts([]);
     }
+}
+
+/// When Prometheus last sent an alert that expired at `ends_at`.
+fn last_sent(ends_at: Timestamp) -> Timestamp {
+    Timestamp::from_secs(ends_at.secs().saturating_sub_unsigned(EXPIRY.as_secs()))
 }

@@ -18,8 +18,6 @@ use crate::webhook::{Alert, Labels, Status};
 
 /// An alert that begins later than this after a restart of Prometheus was not merely pending again.
 const LONGEST_FOR: Duration = Duration::from_secs(3600);
-/// How long Alertmanager keeps an alert that Prometheus no longer sends.
-const EXPIRY: Duration = Duration::from_secs(240);
 
 /// One alert of a webhook, and what it means.
 pub(super) struct Reading<'a> {
@@ -180,9 +178,4 @@ impl Reading<'_> {
             None => {}
         }
     }
-}
-
-/// When Prometheus last sent an alert that expired at `ends_at`.
-pub(super) fn last_sent(ends_at: Timestamp) -> Timestamp {
-    Timestamp::from_secs(ends_at.secs().saturating_sub_unsigned(EXPIRY.as_secs()))
 }

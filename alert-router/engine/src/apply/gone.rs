@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::Context;
-use super::webhook::ReceivedWebhook;
+use super::{Context, ReceivedWebhook};
 use crate::names::{AlertKey, GroupId};
 use crate::state::heartbeat::Heartbeat;
 use crate::state::{Group, State, TrackedAlert};

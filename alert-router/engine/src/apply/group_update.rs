@@ -2,12 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Context;
 use super::changes::{Change, Changes};
 use super::doubt::Doubts;
 use super::evidence::Reading;
 use super::merge::{self, Effect, Lookup, Merge};
-use super::webhook::ReceivedWebhook;
+use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
 use crate::describe;
 use crate::names::{AlertKey, GroupId};

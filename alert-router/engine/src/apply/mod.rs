@@ -26,12 +26,11 @@ mod webhook;
 
 use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
-use crate::names::TargetName;
+use crate::names::{DeliveryId, TargetName};
 use crate::policy::{Fallback, Policy};
 use crate::state::{Group, OWN_SOURCE, SenderState, State, TargetState};
 use crate::time::Timestamp;
-use crate::webhook::Labels;
-use webhook::ReceivedWebhook;
+use crate::webhook::{Labels, Webhook};
 
 /// What every function here needs besides the event itself.
 pub(crate) struct Context<'a> {
@@ -40,6 +39,16 @@ pub(crate) struct Context<'a> {
     pub(crate) policy: &'a Policy,
     /// The decisions so far.
     pub(crate) log: &'a mut DecisionLog,
+}
+
+/// A received webhook.
+pub(crate) struct ReceivedWebhook<'a> {
+    /// The name of the sender.
+    pub(crate) source: &'a str,
+    pub(crate) delivery: &'a DeliveryId,
+    pub(crate) webhook: &'a Webhook,
+    /// The sender has not sent it: it is what its API says.
+    pub(crate) is_inferred: bool,
 }
 
 /// Applies an event; returns the decisions in the order in which they were made.

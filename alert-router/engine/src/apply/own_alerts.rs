@@ -1,12 +1,11 @@
 //! Alerts about the router's own state: silent senders, missing rules, unreadable webhooks, stopped targets, a full table of
 //! groups. They are processed like the alerts of a webhook.
 
-use super::Context;
-use super::webhook::ReceivedWebhook;
+use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
+use crate::describe::causes::SILENT;
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
-use crate::state::causes::SILENT;
 use crate::state::heartbeat::LONG_ENOUGH;
 use crate::state::{OWN_SOURCE, SenderState, State};
 use crate::text::{day_and_time, duration};

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use super::Context;
 use super::doubt::{Doubts, UNKNOWN_AFTER};
+use crate::describe::causes::Causes;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
-use crate::state::causes::Causes;
 use crate::state::certainty::{Doubt, Ending, Reason};
 use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH, is_outdated};
 use crate::state::{Group, State, TrackedAlert};

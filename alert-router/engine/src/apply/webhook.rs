@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::Context;
 use super::changes::Change;
 use super::evidence::{Reader, Reading};
 use super::group_update::GroupUpdate;
 use super::merge::{self};
+use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
-use crate::names::{AlertKey, DeliveryId, GroupId, hash};
+use crate::names::{AlertKey, GroupId, hash};
 use crate::policy::{Policy, Severity};
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, State};
@@ -25,16 +25,6 @@ const FROM_API: &str = "api:";
 const MAX_COMPARED: usize = 16;
 /// The most aliases that are stored.
 const MAX_ALIASES: usize = 1024;
-
-/// A received webhook.
-pub(crate) struct ReceivedWebhook<'a> {
-    /// The name of the sender.
-    pub(crate) source: &'a str,
-    pub(crate) delivery: &'a DeliveryId,
-    pub(crate) webhook: &'a Webhook,
-    /// The sender has not sent it: it is what its API says.
-    pub(crate) is_inferred: bool,
-}
 
 impl State {
     /// Processes a webhook.

@@ -7,7 +7,9 @@
 //! sets, with `affected_object` and `tidy`. `combined` describes several alerts in one line.
 
 mod affected_object;
+pub(crate) mod causes;
 mod combined;
+mod ending;
 mod summary;
 mod third_party;
 mod tidy;
@@ -23,6 +25,7 @@ pub(crate) use summary::{
 use third_party::ThirdParty;
 
 use crate::names::hash_number;
+use crate::state::heartbeat::REPLICA_LABELS;
 use crate::state::{Group, TrackedAlert};
 use crate::text::cut;
 
@@ -30,9 +33,6 @@ use crate::text::cut;
 pub(crate) const MAX_TEXT: usize = 107;
 /// The longest subject, in UTF-16 units.
 const MAX_SUBJECT: usize = 78;
-
-/// The external labels by which replicas of one Prometheus differ.
-pub(crate) const REPLICA_LABELS: [&str; 3] = ["replica", "prometheus_replica", "__replica__"];
 
 /// A number that an alert shares with the same alert of another replica of Prometheus; `None` if it has no such label. The text counts,
 /// because `replica` may also name the thing that is broken.
@@ -96,4 +96,19 @@ fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
     let mut replicas = BTreeSet::new();
     alerts.retain(|alert| replica_id(alert).is_none_or(|id| replicas.insert(id)));
     alerts
+}
+
+/// The alert whose annotations are shown for the group: the most severe one that fires and that no other explains, of several the
+/// oldest. If none fires, the same of all alerts.
+pub(crate) fn main_alert(group: &Group) -> Option<&TrackedAlert> {
+    group.alerts.iter().max_by_key(|alert| {
+        (alert.firing, !alert.is_inhibited(), alert.severity, !alert.is_unknown(), Reverse(alert.started_at()))
+    })
+}
+
+/// The host that all firing alerts are about; `None` if there are several, or none is known.
+pub(crate) fn group_host(group: &Group) -> Option<String> {
+    let mut hosts = group.firing().map(|alert| host(&alert.labels));
+    let first = hosts.next()??;
+    hosts.all(|host| host.as_ref() == Some(&first)).then_some(first)
 }

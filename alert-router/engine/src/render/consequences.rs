@@ -1,13 +1,15 @@
-//! Lists the alerts that the alerts of a message explain. They have no message of their own.
+//! Lists the alerts that the alerts of a message explain, which have no message of their own, and the cause of unknown ones.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::content::Content;
 use crate::describe;
+use crate::describe::causes::{Causes, may_be_cause};
 use crate::names::{AlertKey, GroupId};
 use crate::notification::Notification;
 use crate::state::{State, TrackedAlert};
+use crate::text::cut;
 
 /// How many of them are named. If there are more, the attached file contains all.
 const MAX_NAMED: usize = 5;
@@ -39,4 +41,26 @@ fn find<'a>(state: &'a State, notification: &Notification) -> Vec<&'a TrackedAle
         .filter(|(id, alert)| listed.contains(&(*id, &alert.key)))
         .map(|(_, alert)| alert)
         .collect()
+}
+
+/// Names the cause of a group that is unknown, and the unknown alerts of which a group is the cause.
+pub(super) fn add_causes(content: &mut Content, state: &State, notification: &Notification) {
+    let [notified] = notification.groups.as_slice() else { return };
+    let Some((id, group)) = state.groups.get_key_value(&notified.group) else { return };
+    if group.unknown().next().is_none() && !may_be_cause(group) {
+        return;
+    }
+    let causes = Causes::new(state);
+    if let Some(cause) = causes.of(id, group).and_then(|cause| state.groups.get(cause)) {
+        content.omissions.push(format!("Probable cause: {}", describe::subject(cause)));
+    }
+    let explained = state.groups.iter().filter(|(other, group)| causes.of(other, group) == Some(id));
+    let mut alerts: Vec<&TrackedAlert> = explained.flat_map(|(_, group)| group.unknown()).collect();
+    alerts.sort_by_key(|alert| (Reverse(alert.severity), alert.is_inhibited(), alert.started_at()));
+    let name = |alert: &&TrackedAlert| cut(&describe::short_text(alert), 60);
+    let mut names: Vec<String> = alerts.iter().take(MAX_NAMED).map(name).collect();
+    names.extend((alerts.len() > MAX_NAMED).then(|| format!("and {} more", alerts.len() - MAX_NAMED)));
+    if !names.is_empty() {
+        content.omissions.push(format!("No data about: {}", names.join(", ")));
+    }
 }

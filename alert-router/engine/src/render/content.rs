@@ -77,7 +77,7 @@ impl Content {
 
     /// The content of a message about one group.
     pub(super) fn for_group(id: &GroupId, group: &Group, policy: &Policy, notification: &Notification) -> Self {
-        let main_alert = main_alert(group);
+        let main_alert = describe::main_alert(group);
         let firing_alert = main_alert.filter(|_| group.open);
         let delivery = group.delivery_state(&notification.attempt.target);
         let main_message = delivery.and_then(|delivery| delivery.main_message.as_ref());
@@ -141,14 +141,6 @@ fn timeline(group: &Group) -> impl Iterator<Item = &TimelineEntry> {
     group.timeline.iter().filter(move |_| first != last)
 }
 
-/// The alert whose annotations are shown for the group: the most severe one that fires and that no other explains, of several the
-/// oldest. If none fires, the same of all alerts.
-pub(super) fn main_alert(group: &Group) -> Option<&TrackedAlert> {
-    group.alerts.iter().max_by_key(|alert| {
-        (alert.firing, !alert.is_inhibited(), alert.severity, !alert.is_unknown(), Reverse(alert.started_at()))
-    })
-}
-
 /// What the alerts do not say: whether they are silenced, and which others there are.
 fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
     let mut omissions = Vec::new();
@@ -176,7 +168,7 @@ fn omissions(group: &Group, policy: &Policy, now: Timestamp) -> Vec<String> {
 /// The value of the main alert and the labels that all alerts share. For other rule sets also the name of the alert, so that a
 /// person can look for help.
 fn facts(group: &Group) -> Vec<(String, String)> {
-    let Some(alert) = main_alert(group) else { return Vec::new() };
+    let Some(alert) = describe::main_alert(group) else { return Vec::new() };
     let is_shared = |name: &str, value: &str| group.alerts.iter().all(|other| other.labels.get(name) == Some(value));
     let shared = alert.labels.iter().filter(|(name, value)| {
         describe::is_informative(&alert.labels, name) && !value.is_empty() && is_shared(name, value)

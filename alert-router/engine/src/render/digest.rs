@@ -6,12 +6,12 @@ use std::time::Duration;
 use super::content::{self, Content};
 use super::line::{self, CLOSED, RESOLVED, UNKNOWN};
 use super::{infos, links};
-use crate::describe::{self, MAX_TEXT};
+use crate::describe;
 use crate::names::GroupId;
 use crate::notification::{Digest, Notification};
 use crate::policy::{Policy, Severity};
 use crate::state::{Group, State};
-use crate::text::{clean, cut, duration, time_of_day, units};
+use crate::text::{clean, cut, duration, time_of_day};
 use crate::time::Timestamp;
 
 /// The longest name of a target in a line, in UTF-16 units.
@@ -35,7 +35,10 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
                 Digest::Held => held(alerts, &groups, notification.at, policy),
                 _ => count(kind, alerts, &groups),
             };
-            (title(kind, alerts, &groups), first_line(&delay, &count, &first_subject(&groups), notification.can.attach))
+            (
+                title(kind, alerts, &groups),
+                line::first_of_many(&delay, &count, &first_subject(&groups), notification.can.attach),
+            )
         }
     };
     let mark = mark(&groups, severity);
@@ -136,13 +139,6 @@ fn count(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
         Digest::Changes => format!("{}, {critical} critical", title(kind, alerts, groups)),
         Digest::Resolved | Digest::Infos | Digest::Held => title(kind, alerts, groups),
     }
-}
-
-/// `137 alerts in 2 min, 12 critical. First: odin: unreachable. Full list attached`.
-pub(super) fn first_line(delay: &str, count: &str, first: &str, attached: bool) -> String {
-    let (before, after) = (format!("{delay}{count}. First: "), if attached { ". Full list attached" } else { "" });
-    let room = MAX_TEXT.saturating_sub(units(&before) + units(after));
-    format!("{before}{}{after}", cut(first, room.max(20)))
 }
 
 fn first_subject(groups: &[&Group]) -> String {

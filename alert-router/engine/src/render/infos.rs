@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::content::{self, AlertList, Content, MAX_SENTENCE};
-use super::{digest, line};
+use super::line;
 use crate::describe;
 use crate::names::{AlertKey, GroupId};
 use crate::notification::{Notification, NotifiedGroup};
@@ -36,7 +36,7 @@ pub(super) fn only_new(
     let (is_all, text) = (firing.len() == new.len(), describe::alerts_text(firing));
     let delay = line::delay(policy, notification);
     // A line that names all alerts needs no count before it.
-    let text = if is_all { delay + &text } else { digest::first_line(&delay, &title, &text, notification.can.attach) };
+    let text = if is_all { delay + &text } else { line::first_of_many(&delay, &title, &text, notification.can.attach) };
     Content {
         line: line::with_mark(if all.is_grey { line::UNKNOWN } else { line::mark(Severity::Info) }, &text),
         subject: title.clone(),

@@ -215,3 +215,10 @@ fn resolved_before_sent(group: &Group, policy: &Policy, notification: &Notificat
     let room = MAX_LINE.saturating_sub(units("✅ told late: ") + units(&times));
     format!("told late: {}{times}", cut(&describe::subject(group), room))
 }
+
+/// `137 alerts in 2 min, 12 critical. First: odin: unreachable. Full list attached`.
+pub(super) fn first_of_many(delay: &str, count: &str, first: &str, attached: bool) -> String {
+    let (before, after) = (format!("{delay}{count}. First: "), if attached { ". Full list attached" } else { "" });
+    let room = describe::MAX_TEXT.saturating_sub(units(&before) + units(after));
+    format!("{before}{}{after}", cut(first, room.max(20)))
+}

@@ -5,6 +5,7 @@ use std::time::Duration;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use url::Url;
 
+use crate::describe;
 use crate::names::GroupId;
 use crate::policy::{Action, Policy};
 use crate::state::{Group, OWN_SOURCE, TrackedAlert};
@@ -121,7 +122,7 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
 
 /// The links of a digest: to the router's list of all alerts, and those of the group that its line names as the first.
 pub(super) fn for_digest(id: &GroupId, first: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
-    let Some(alert) = super::content::main_alert(first).filter(|_| first.open) else { return Vec::new() };
+    let Some(alert) = describe::main_alert(first).filter(|_| first.open) else { return Vec::new() };
     let home = policy.action_links.as_ref().and_then(|links| links.url.rfind('/').map(|end| &links.url[..=end]));
     let of_first = |link: Link| Link { label: format!("First: {}", link.label), ..link };
     let all = home.and_then(|url| link("All alerts", url));

@@ -19,11 +19,12 @@ mod unknown;
 
 use std::cmp::Reverse;
 
+use crate::describe;
+use crate::describe::causes::Causes;
 use crate::event::Suppression;
 use crate::names::{AlertRef, GroupId};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
-use crate::state::causes::Causes;
 use crate::state::{Group, State};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
@@ -80,7 +81,7 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
         },
     };
     consequences::add(&mut content, state, notification);
-    unknown::add_causes(&mut content, state, notification);
+    consequences::add_causes(&mut content, state, notification);
     let note = "possibly repeated: an earlier try may have arrived".to_owned();
     Content { zone: policy.zone.clone(), note: notification.possibly_repeated.then_some(note), ..content }
 }
@@ -128,7 +129,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
     let causes = Causes::new(state);
     let mut groups: Vec<FiringGroup> = open
         .map(|(id, group)| {
-            let alert = content::main_alert(group);
+            let alert = describe::main_alert(group);
             FiringGroup {
                 id: id.clone(),
                 severity: group.severity(),
@@ -140,7 +141,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 episode: group.episode,
                 acknowledged: group.is_acknowledged(),
                 suppression: group.suppression,
-                host: group.host(),
+                host: describe::group_host(group),
                 shared_labels: shared_labels(group),
                 unknown_since: group.unknown_since(),
                 unknown_alerts: group.unknown().count(),

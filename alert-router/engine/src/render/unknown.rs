@@ -1,18 +1,10 @@
 //! The words for alerts that are unknown, and for those that ended without data that shows health.
 
-use std::cmp::Reverse;
-
-use super::content::Content;
 use crate::describe;
-use crate::notification::Notification;
-use crate::state::causes::{Causes, may_be_cause};
 use crate::state::certainty::{Ending, Reason};
-use crate::state::{Group, State, TrackedAlert};
-use crate::text::{cut, day_and_time};
+use crate::state::{Group, TrackedAlert};
+use crate::text::day_and_time;
 use crate::time::{Timestamp, Zone};
-
-/// How many unknown alerts the message of their cause names.
-const MAX_NAMED: usize = 5;
 
 /// `odin: no data since 02:10, last seen: pool tank SUSPENDED`, for the text `odin: pool tank SUSPENDED`.
 pub(super) fn no_data(text: &str, since: Timestamp, now: Timestamp, zone: &Zone, is_reminder: bool) -> String {
@@ -51,26 +43,4 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
         Reason::Lost => "Prometheus has stopped sending this alert, so the fault may still be there.",
         Reason::SenderSilent => "No alerts arrive from this sender, so the fault may still be there.",
     })
-}
-
-/// Names the cause of a group that is unknown, and the unknown alerts of which a group is the cause.
-pub(super) fn add_causes(content: &mut Content, state: &State, notification: &Notification) {
-    let [notified] = notification.groups.as_slice() else { return };
-    let Some((id, group)) = state.groups.get_key_value(&notified.group) else { return };
-    if group.unknown().next().is_none() && !may_be_cause(group) {
-        return;
-    }
-    let causes = Causes::new(state);
-    if let Some(cause) = causes.of(id, group).and_then(|cause| state.groups.get(cause)) {
-        content.omissions.push(format!("Probable cause: {}", describe::subject(cause)));
-    }
-    let explained = state.groups.iter().filter(|(other, group)| causes.of(other, group) == Some(id));
-    let mut alerts: Vec<&TrackedAlert> = explained.flat_map(|(_, group)| group.unknown()).collect();
-    alerts.sort_by_key(|alert| (Reverse(alert.severity), alert.is_inhibited(), alert.started_at()));
-    let name = |alert: &&TrackedAlert| cut(&describe::short_text(alert), 60);
-    let mut names: Vec<String> = alerts.iter().take(MAX_NAMED).map(name).collect();
-    names.extend((alerts.len() > MAX_NAMED).then(|| format!("and {} more", alerts.len() - MAX_NAMED)));
-    if !names.is_empty() {
-        content.omissions.push(format!("No data about: {}", names.join(", ")));
-    }
 }

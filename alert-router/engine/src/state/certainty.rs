@@ -3,12 +3,9 @@
 //! An alert without fresh data is in doubt. It counts as firing, and nothing shows that. After some minutes of doubt it is unknown, which
 //! its message says.
 
-use std::collections::BTreeSet;
-
 use serde::{Deserialize, Serialize};
 
 use super::{Group, TrackedAlert};
-use crate::describe;
 use crate::time::Timestamp;
 
 /// What is known about an alert besides its status. Most alerts of other rule sets have none.
@@ -134,19 +131,5 @@ impl Group {
             self.firing().filter(|alert| alert.severity == severity && (all_inhibited || !alert.is_inhibited()));
         let since = deciding.map(|alert| alert.doubt().filter(|doubt| doubt.is_shown).map(|doubt| doubt.since));
         since.collect::<Option<Vec<Timestamp>>>()?.into_iter().max()
-    }
-
-    /// How the episode ended: like the alert of which the least is known. Of the replicas of an alert, one that saw health is enough.
-    pub(crate) fn ending(&self) -> Ending {
-        let last_firings = || self.alerts.iter().filter(|alert| !alert.firing && !alert.superseded);
-        let recovered = last_firings().filter(|alert| alert.ending() == Ending::Recovered);
-        let recovered: BTreeSet<u64> = recovered.filter_map(describe::replica_id).collect();
-        let counts = |alert: &&TrackedAlert| describe::replica_id(alert).is_none_or(|id| !recovered.contains(&id));
-        last_firings().filter(counts).map(TrackedAlert::ending).max().unwrap_or_default()
-    }
-
-    /// Whether the episode is over, and fresh data showed health.
-    pub(crate) fn has_recovered(&self) -> bool {
-        !self.open && !self.stale && !self.is_notice() && self.ending() == Ending::Recovered
     }
 }

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use super::history::Firing;
 use super::{DeliveryState, OWN_SOURCE, TrackedAlert};
-use crate::describe;
 use crate::event::Suppression;
 use crate::names::{AlertKey, DeliveryId, TargetName};
 use crate::policy::{Policy, QuietHours, Severity};
@@ -185,13 +184,6 @@ impl Group {
     /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and makes no sound.
     pub(crate) fn is_notice(&self) -> bool {
         self.source == OWN_SOURCE && self.peak_severity == Severity::Info
-    }
-
-    /// The host that all firing alerts are about; `None` if there are several, or none is known.
-    pub(crate) fn host(&self) -> Option<String> {
-        let mut hosts = self.firing().map(|alert| describe::host(&alert.labels));
-        let first = hosts.next()??;
-        hosts.all(|host| host.as_ref() == Some(&first)).then_some(first)
     }
 
     /// The end of the quiet hours, if `at` is within them.

@@ -7,11 +7,13 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::{PackedLabels, SenderState, TrackedAlert};
-use crate::describe::REPLICA_LABELS;
 use crate::policy::Policy;
 use crate::time::Timestamp;
 use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status};
+
+/// The external labels by which replicas of one Prometheus differ.
+pub(crate) const REPLICA_LABELS: [&str; 3] = ["replica", "prometheus_replica", "__replica__"];
 
 /// How long Prometheus must run until an alert that it forgot fires again. It restores a `for` of ten minutes or more.
 pub(crate) const LONG_ENOUGH: Duration = Duration::from_secs(15 * 60);

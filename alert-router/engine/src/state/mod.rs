@@ -3,7 +3,6 @@
 //! [`group`] contains the alerts of a group, [`target`] the state of a target and of its deliveries. `apply` changes the state,
 //! `plan` decides what to send next, `render` makes the messages.
 
-pub(crate) mod causes;
 pub(crate) mod certainty;
 pub(crate) mod ended;
 pub(crate) mod format_1;

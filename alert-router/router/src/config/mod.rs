@@ -17,7 +17,8 @@ use std::time::Duration;
 use gjallarhorn_client::{Method, Request};
 use gjallarhorn_engine::{Bounds, Matcher, MatcherError, Policy, Reminders, Route, Target, TargetName, Zone};
 
-use crate::targets::mail::smtp::is_this_machine;
+pub use crate::names::is_name;
+use crate::names::is_this_machine;
 use crate::targets::preview::NAME as PREVIEW;
 
 pub use access::Access;
@@ -117,13 +118,6 @@ fn names(config: &Config, wrong: &mut Vec<Complaint>) {
     for name in config.senders.keys().filter(|name| !is_name(name)) {
         say(wrong, format!("a sender's name may hold letters, digits, `-` and `_`, at most 64: {name}"));
     }
-}
-
-/// Whether a text may be the name of a target or a sender, which appears in paths, metrics and pages.
-#[must_use]
-pub fn is_name(name: &str) -> bool {
-    let allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
-    (1..=64).contains(&name.len()) && name.bytes().all(allowed)
 }
 
 fn route(node: &RouteNode, place: &str, known: &BTreeSet<&str>, wrong: &mut Vec<Complaint>) {

@@ -12,12 +12,11 @@ use serde::de::value::{Error, StrDeserializer};
 
 use super::WebhookEndpoint;
 use crate::event_loop::Stored;
+pub use crate::names::is_host;
 use crate::pages::Controls;
 
 /// The path.
 pub const PATH: &str = "/v1/maintenance";
-/// The longest name of a host.
-const MAX_NAME: usize = 253;
 
 const USAGE: &str =
     "write the host and the time, such as ?host=odin&time=30m. `time=0s` ends a maintenance, `7d` is the longest\n";
@@ -63,11 +62,4 @@ fn parse(head: &Head) -> Option<(String, Duration)> {
     let time = head.query_decoded("time")?;
     let text: StrDeserializer<'_, Error> = time.as_str().into_deserializer();
     Some((host, Span::<0, { 7 * 86_400 }>::deserialize(text).ok()?.get()))
-}
-
-/// Whether this can be the name or the address of a host.
-#[must_use]
-pub fn is_host(name: &str) -> bool {
-    let is_letter = |letter: char| letter.is_ascii_alphanumeric() || "-_.:".contains(letter);
-    !name.is_empty() && name.len() <= MAX_NAME && name.chars().all(is_letter)
 }

@@ -18,8 +18,8 @@ use gjallarhorn_service::http::{Answer, Bytes, Head, HeaderValue, Request, Route
 use serde_json::json;
 use tokio::time::Instant;
 
-use crate::config::is_name;
 use crate::event_loop::{EventSender, Stored, SubmitError};
+use crate::names::is_name;
 use crate::shared::Shared;
 use auth::Authentication;
 

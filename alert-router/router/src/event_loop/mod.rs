@@ -22,9 +22,9 @@ use tokio::time::{Instant, sleep_until};
 use tracing::{error, info};
 
 use crate::journal::retention::Keep;
+use crate::journal::rows;
 use crate::journal::writer::{DEADLINE, Note};
 use crate::journal::{Entry, JournalError, Loss, Writer};
-use crate::journal_rows;
 use crate::shared::Shared;
 use timer::Timer;
 use write_backlog::{StartupBuffer, WriteBacklog};
@@ -160,7 +160,7 @@ impl EventLoop {
         let first = self.seq + 1;
         let mut entries = self.due_rows(at);
         for (seq, queued) in (first..).zip(&events) {
-            entries.extend(journal_rows::rows(seq, at, &queued.event, queued.raw.as_ref()));
+            entries.extend(rows::rows(seq, at, &queued.event, queued.raw.as_ref()));
             entries.extend(queued.extra.iter().cloned());
         }
         let stored = self.commit(entries).await;
@@ -168,7 +168,7 @@ impl EventLoop {
         // The clock and the times in the engine change in one step, under the lock.
         clock_change.into_iter().for_each(|by_ms| self.shared.clock.follow(by_ms));
         for (seq, queued) in (first..).zip(&events) {
-            let rows = journal_rows::apply(&mut engine, seq, at, &queued.event);
+            let rows = rows::apply(&mut engine, seq, at, &queued.event);
             self.startup_buffer.iter_mut().for_each(|buffer| buffer.add(at, &queued.event));
             self.shared.metrics.saw(&queued.event);
             self.shared.metrics.dead_letters(rows.iter().filter(|row| row.is_dead_letter()).count());

@@ -12,8 +12,8 @@ use std::time::Duration;
 use gjallarhorn_engine::{Event, Policy, Timestamp};
 use tokio::time::Instant;
 
+use crate::journal::rows;
 use crate::journal::{Entry, StoredState};
-use crate::journal_rows;
 use crate::replay::Replay;
 
 /// How long a row may wait; `explain` does not show what is younger. Each write costs an SD card about 12 KiB.
@@ -103,7 +103,7 @@ impl StartupBuffer {
         let interrupted: Vec<_> = interrupted.collect();
         for (at, event) in interrupted.iter().chain(&self.events) {
             seq += 1;
-            replay.rows.extend(journal_rows::apply(&mut replay.engine, seq, *at, event));
+            replay.rows.extend(rows::apply(&mut replay.engine, seq, *at, event));
         }
         (replay, seq)
     }

@@ -4,10 +4,10 @@ use std::io::Write as _;
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
-use rusqlite::{Transaction, params};
+use gjallarhorn_engine::CHECKPOINT_VERSION;
+use rusqlite::{Connection, Transaction, params};
 
 use super::error::JournalError;
-use super::store;
 
 /// Bytes of one part of a checkpoint.
 const PART: usize = 256 << 10;
@@ -233,7 +233,7 @@ impl Entry {
 fn write_checkpoint(to: &Transaction<'_>, seq: u64, at_ms: i64, body: &[u8]) -> Result<usize, JournalError> {
     let body = compressed(body);
     to.prepare_cached("DELETE FROM checkpoint")?.execute([])?;
-    store::sign(to)?;
+    sign(to)?;
     let mut insert = to.prepare_cached("INSERT INTO checkpoint VALUES(?,?,?,?)")?;
     for (part, bytes) in (1_i64..).zip(body.chunks(PART)) {
         insert.execute(params![part, sql(seq), at_ms, bytes])?;
@@ -260,6 +260,17 @@ fn compressed(bytes: &[u8]) -> Vec<u8> {
     let mut to = ZlibEncoder::new(Vec::new(), Compression::fast());
     let _ = to.write_all(bytes);
     to.finish().unwrap_or_default()
+}
+
+/// Records this program as the writer of the journal.
+///
+/// # Errors
+/// An error of SQLite.
+pub(super) fn sign(connection: &Connection) -> Result<(), JournalError> {
+    connection.execute("DELETE FROM writer", [])?;
+    let row = params![env!("CARGO_PKG_VERSION"), CHECKPOINT_VERSION];
+    connection.execute("INSERT INTO writer VALUES(?, ?)", row)?;
+    Ok(())
 }
 
 /// SQLite's integers are signed; our numbers never reach the sign.

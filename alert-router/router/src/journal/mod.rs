@@ -12,6 +12,7 @@ pub mod error;
 pub mod load;
 pub mod loss;
 pub mod retention;
+pub mod rows;
 pub mod store;
 pub mod writer;
 

@@ -6,10 +6,10 @@ use std::{fs, io};
 
 use gjallarhorn_engine::CHECKPOINT_VERSION;
 use rusqlite::config::DbConfig;
-use rusqlite::{Connection, OpenFlags, Transaction, params};
+use rusqlite::{Connection, OpenFlags, Transaction};
 
 use super::FILE;
-use super::entry::Entry;
+use super::entry::{Entry, sign};
 use super::error::JournalError;
 
 /// How long SQLite waits for a reader (`explain`) that holds a lock.
@@ -225,17 +225,6 @@ CREATE TEMP VIEW bucket AS SELECT *, 0 AS wait_ms FROM main.bucket;
 
 /// The program that wrote the newest checkpoint. Every later version keeps this table, so that an older program can name it.
 const WRITER: &str = "CREATE TABLE writer(version TEXT NOT NULL, checkpoint INTEGER NOT NULL);";
-
-/// Records this program as the writer of the journal.
-///
-/// # Errors
-/// An error of SQLite.
-pub(super) fn sign(connection: &Connection) -> Result<(), JournalError> {
-    connection.execute("DELETE FROM writer", [])?;
-    let row = params![env!("CARGO_PKG_VERSION"), CHECKPOINT_VERSION];
-    connection.execute("INSERT INTO writer VALUES(?, ?)", row)?;
-    Ok(())
-}
 
 /// Fails with [`JournalError::Newer`] if a newer program has written tables or a checkpoint that this one does not know.
 fn refuse_newer(connection: &Connection, path: &Path) -> Result<(), JournalError> {

@@ -18,13 +18,15 @@ use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, WebConfig, h
 use subtle::ConstantTimeEq as _;
 
 use super::signed::Key;
-use super::{field, login, redirect};
+use super::{field, redirect};
 use crate::config::Config;
 use crate::endpoint::auth::Authentication;
 use crate::endpoint::unauthorized;
+use crate::names::is_this_machine;
 use crate::shared::Shared;
-use crate::targets::mail::smtp::is_this_machine;
 
+/// Where a browser logs in.
+pub(super) const LOGIN_PATH: &str = "/login";
 const COOKIE: &str = "gjallarhorn_login";
 /// How long a login lasts: the most that Chromium allows a cookie.
 const LOGIN: Duration = Duration::from_secs(400 * 86_400);
@@ -74,7 +76,7 @@ impl Access {
         if self.is_logged_in(head) {
             return Ok(());
         }
-        Err(redirect(&format!("{}{}", login::PATH, head.uri.path_and_query().map_or("/", |path| path.as_str()))))
+        Err(redirect(&format!("{}{}", LOGIN_PATH, head.uri.path_and_query().map_or("/", |path| path.as_str()))))
     }
 
     /// Whether a browser has logged in, or need not.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::wall::prometheus::Prometheus;
-use crate::endpoint::maintenance::is_host;
+use crate::names::is_host;
 use crate::shared::Shared;
 
 /// How alike two names must be for one to be suggested, from 0 to 1.

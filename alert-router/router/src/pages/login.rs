@@ -13,11 +13,11 @@ use subtle::ConstantTimeEq as _;
 use tokio::time::Instant;
 use tracing::info;
 
-use super::access::Access;
+use super::access::{Access, LOGIN_PATH};
 use super::{field, redirect, signed};
 
 /// The path of the page. The path to go to afterwards follows it.
-pub const PATH: &str = "/login";
+pub const PATH: &str = LOGIN_PATH;
 /// The path at which a command gets a code.
 pub const CODE_PATH: &str = "/v1/login";
 const DIGITS: usize = 8;

@@ -16,8 +16,8 @@ use super::wall::prometheus::Prometheus;
 use super::{Controls, back_to_wall, redirect, signed};
 use crate::config::Endpoint;
 use crate::endpoint::auth::Authentication;
-use crate::endpoint::maintenance::is_host;
 use crate::event_loop::EventSender;
+use crate::names::is_host;
 use crate::shared::Shared;
 
 /// The path of the list. The host and the minutes follow it.

@@ -17,6 +17,7 @@ use tokio::time::{Instant, timeout_at};
 
 use super::smtp_error::{SmtpError, Step};
 use super::stream::{self, Encrypted};
+pub use crate::names::is_this_machine;
 
 /// How the connection is encrypted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -204,12 +205,6 @@ fn hello(configured: &str, hostname: &str, address: IpAddr) -> ClientId {
         IpAddr::V4(address) => ClientId::Ipv4(address),
         IpAddr::V6(address) => ClientId::Ipv6(address),
     }
-}
-
-/// Whether a host name or address is this machine, whatever a resolver would say.
-#[must_use]
-pub fn is_this_machine(host: &str) -> bool {
-    host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@ use serde::Deserialize;
 
 use super::Section;
 use super::setup::{Kind, Setup};
-use crate::journal_rows::kind_words;
+use crate::journal::rows::kind_words;
 use crate::shared::Shared;
 use crate::worker::{Delivery, Transport, Workers};
 use messages::Message;

@@ -8,7 +8,8 @@ use tokio::time::{Instant, sleep};
 
 use super::alertmanager::{self, Alertmanager};
 use super::finding::{Finding, Kind, Tally, are_clean, shown, time};
-use super::proof::{self, Sight};
+use super::missing::Sight;
+use super::proof;
 use super::server::{Server, address};
 use super::{missing, prometheus, rules, scrapes};
 use crate::config::Config;

@@ -3,15 +3,25 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use super::alertmanager::Webhook;
+use super::alertmanager::{Alertmanager, Webhook};
 use super::finding::{Finding, names, shown, time};
-use super::proof::Sight;
 use super::routing::is_endpoint;
 use super::server::{address, host};
 use crate::config::Config;
 use crate::endpoint::arrivals::{Refused, Report};
-use crate::targets::mail::smtp::is_this_machine;
+use crate::names::is_this_machine;
 use crate::verbs::setup;
+
+/// All that is known.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Sight<'a> {
+    pub(super) config: &'a Config,
+    pub(super) alertmanager: &'a Alertmanager,
+    /// `None` if the router does not answer.
+    pub(super) report: Option<&'a Report>,
+    /// The names of the labels of Prometheus' targets.
+    pub(super) target_labels: &'a BTreeSet<String>,
+}
 
 /// The command that shows why Alertmanager's webhooks fail, on Debian.
 pub(super) const LOG: &str = "journalctl -u prometheus-alertmanager -n 20";

@@ -11,8 +11,6 @@ use super::finding::{Finding, names, shown};
 use super::rules::Group;
 use super::server::{Server, address, configuration, date};
 
-/// The longest interval of scrapes and evaluations with which the rules work, in seconds.
-pub(super) const LONGEST_INTERVAL: u64 = 120;
 /// How long it may take to list targets and Alertmanagers after a reload.
 const DISCOVERY: Duration = Duration::from_secs(7);
 
@@ -188,7 +186,7 @@ pub(super) fn sending(prometheus: &Prometheus, lacking: &[&str]) -> Vec<Finding>
         "" => Some("no alert leaves Prometheus, because it knows no Alertmanager. In prometheus.yml:".to_owned()),
         others => unlisted.map(|_| format!("alerts are sent to {others} only. In prometheus.yml:")),
     };
-    let target = shown(unlisted.map_or("HOST:9093", address));
+    let target = shown(&unlisted.map_or("HOST:9093".into(), address));
     let lines = format!("alerting:\n  alertmanagers:\n    - static_configs:\n        - targets: ['{target}']");
     let relabelled = match &prometheus.alerting {
         Some(alerting) if !alerting.may_divert() => None,

@@ -8,11 +8,10 @@ use std::collections::BTreeSet;
 
 use super::alertmanager::{Alert, Alertmanager};
 use super::finding::{Finding, are_clean, names, time};
-use super::missing::{self, no_receiver};
+use super::missing::{self, Sight, no_receiver};
 use super::routes::{Known, Route};
 use super::routing::{self, Alerts, Own, is_endpoint};
 use super::server::address;
-use crate::config::Config;
 use crate::endpoint::arrivals::{Report, SenderReport};
 
 /// The longest interval of the Watchdog, in seconds. The router needs it to tell an outage from a recovery.
@@ -23,17 +22,6 @@ const LONGEST_WAIT: u64 = 150;
 const SLACK: u64 = 10;
 /// How long Prometheus may take to send an alert again that Alertmanager did not get.
 const RESEND: u64 = 75;
-
-/// All that is known.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Sight<'a> {
-    pub(super) config: &'a Config,
-    pub(super) alertmanager: &'a Alertmanager,
-    /// `None` if the router does not answer.
-    pub(super) report: Option<&'a Report>,
-    /// The names of the labels of Prometheus' targets.
-    pub(super) target_labels: &'a BTreeSet<String>,
-}
 
 /// What follows from it.
 #[derive(Debug, Default)]

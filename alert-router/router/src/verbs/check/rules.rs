@@ -6,8 +6,10 @@ use gjallarhorn_engine::Labels;
 use serde::Deserialize;
 
 use super::finding::{Finding, Kind, names, shown, time};
-use super::prometheus::LONGEST_INTERVAL;
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
+
+/// The longest interval of scrapes and evaluations with which the rules work, in seconds.
+pub(super) const LONGEST_INTERVAL: u64 = 120;
 
 const RULE_FILES: &str = "rule_files:\n  - /usr/share/gjallarhorn-exporter/rules/*.yaml";
 

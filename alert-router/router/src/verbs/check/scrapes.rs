@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use super::finding::{Finding, names, shown, time};
-use super::prometheus::{LONGEST_INTERVAL, Labels, Origin, Prometheus, Series, Target};
+use super::prometheus::{Labels, Origin, Prometheus, Series, Target};
+use super::rules::LONGEST_INTERVAL;
 use super::server::{address, host, seconds};
 
 /// The rules need these in the names of the jobs.

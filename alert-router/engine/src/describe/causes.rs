@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use super::{Group, OWN_SOURCE, State, TrackedAlert};
-use crate::describe;
+use super::affected_object;
 use crate::names::GroupId;
+use crate::state::{Group, OWN_SOURCE, State, TrackedAlert};
 
 /// The beginning of the label `about` of the alert about a silent sender.
 pub(crate) const SILENT: &str = "silent/";
@@ -46,7 +46,7 @@ impl<'a> Causes<'a> {
             return self.by_sender.extend(sender.map(|sender| (sender, id)));
         }
         let rank = CAUSES.iter().position(|name| alert.labels.get("alertname") == Some(name));
-        if let Some((rank, host)) = rank.and_then(|rank| Some((rank, describe::host(&alert.labels)?))) {
+        if let Some((rank, host)) = rank.and_then(|rank| Some((rank, affected_object::host(&alert.labels)?))) {
             let known = self.by_host.entry((&group.source, host)).or_insert((rank, id));
             *known = (*known).min((rank, id));
         }
@@ -70,7 +70,7 @@ impl<'a> Causes<'a> {
         mut alerts: impl Iterator<Item = &'g TrackedAlert>,
     ) -> Option<&'a GroupId> {
         let of_host = |alert: &TrackedAlert| {
-            let host = describe::host(&alert.labels)?;
+            let host = affected_object::host(&alert.labels)?;
             self.by_host.get(&(group.source.as_str(), host)).map(|(_, cause)| *cause)
         };
         let of_sender = self.by_sender.get(group.source.as_str()).copied();

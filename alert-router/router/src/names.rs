@@ -1,0 +1,26 @@
+//! What the name of a target, a sender or a host may be.
+
+use std::net::IpAddr;
+
+/// The longest name of a host.
+const MAX_NAME: usize = 253;
+
+/// Whether a text may be the name of a target or a sender, which appears in paths, metrics and pages.
+#[must_use]
+pub fn is_name(name: &str) -> bool {
+    let allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
+    (1..=64).contains(&name.len()) && name.bytes().all(allowed)
+}
+
+/// Whether this can be the name or the address of a host.
+#[must_use]
+pub fn is_host(name: &str) -> bool {
+    let is_letter = |letter: char| letter.is_ascii_alphanumeric() || "-_.:".contains(letter);
+    !name.is_empty() && name.len() <= MAX_NAME && name.chars().all(is_letter)
+}
+
+/// Whether a host name or address is this machine, whatever a resolver would say.
+#[must_use]
+pub fn is_this_machine(host: &str) -> bool {
+    host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+}
