@@ -201,7 +201,7 @@ fn a_damaged_journal_is_set_aside_and_told() {
     let mut router = Router::prepare(AT_ONCE);
     std::fs::write(router.state().join("journal.db"), vec![0x5a; 8192]).expect("writes");
     router.start();
-    router.until("/preview", "its journal was damaged and begun anew");
+    router.until("/preview", "its journal was damaged, and a new one was created");
     assert!(router.state().join("journal.db.corrupt").exists());
     assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
 }

@@ -1,4 +1,4 @@
-//! The annotation `evidence`, in which this project's rules say what Prometheus saw last (rules/README.md).
+//! The annotation `evidence`, in which this project's rules say what Prometheus saw last (rules/source/README.md).
 //!
 //! An alert has the line `STATE EVALUATED LAST_SEEN ID`, and from its second evaluation on `interval SECONDS`. Other lines are ignored.
 //! The Watchdog alert begins with `running EVALUATED STARTED Watchdog`, and

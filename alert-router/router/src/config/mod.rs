@@ -44,7 +44,7 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
     let known: BTreeSet<&str> = target_names(config).collect();
     route(&config.routes, "routes", &known, &mut wrong);
     if !config.routes.conditions.is_empty() {
-        say(&mut wrong, "routes: the root must match everything, so `match` cannot stand there");
+        say(&mut wrong, "routes: the root must match everything, so it cannot have `match`");
     }
     for (index, rule) in config.inhibit_rules.iter().flatten().enumerate() {
         for (key, text) in rule.matchers() {
@@ -109,14 +109,14 @@ fn names(config: &Config, wrong: &mut Vec<Complaint>) {
     let mut seen = BTreeSet::new();
     for name in target_names(config) {
         if !is_name(name) {
-            say(wrong, format!("a target's name may hold letters, digits, `-` and `_`, at most 64: {name}"));
+            say(wrong, format!("a target's name may contain letters, digits, `-` and `_`, at most 64: {name}"));
         }
         if !seen.insert(name) {
             say(wrong, format!("two targets have the same name: {name}"));
         }
     }
     for name in config.senders.keys().filter(|name| !is_name(name)) {
-        say(wrong, format!("a sender's name may hold letters, digits, `-` and `_`, at most 64: {name}"));
+        say(wrong, format!("a sender's name may contain letters, digits, `-` and `_`, at most 64: {name}"));
     }
 }
 

@@ -230,7 +230,7 @@ pub fn response(result: WebhookResult, delivery: &str) -> Answer {
     match result {
         WebhookResult::Accepted => Answer::json(200, json!({ "delivery": delivery }).to_string()),
         WebhookResult::Unreadable => {
-            let note = "this is not a webhook that can be parsed; it is stored, and a person is told";
+            let note = "this webhook cannot be parsed; it is stored, and the router sends an alert about it";
             Answer::json(200, json!({ "delivery": delivery, "note": note }).to_string())
         }
         WebhookResult::NotPersisted => {
@@ -260,7 +260,7 @@ pub fn unauthorized(basic: bool) -> Answer {
 /// The path contains no valid sender name.
 #[must_use]
 pub fn unknown_sender() -> Answer {
-    Answer::text(404, "a sender's name may hold letters, digits, `-` and `_`, at most 64: /v1/alertmanager/NAME\n")
+    Answer::text(404, "a sender's name may contain letters, digits, `-` and `_`, at most 64: /v1/alertmanager/NAME\n")
 }
 
 #[cfg(test)]

@@ -29,9 +29,9 @@ pub(super) fn lost(now: Timestamp, lost: &Loss) -> QueuedEvent {
     let texts = match lost {
         Loss::Corrupt(_) => Texts {
             alert: "RouterJournalCorrupt",
-            summary: "alert router: its journal was damaged and begun anew. Look at the disk it stands on",
+            summary: "alert router: its journal was damaged, and a new one was created. Check its disk",
             action: "Look at the disk: `dmesg`, `smartctl -a`. The damaged file is kept as `journal.db.corrupt`.",
-            description: "What the old journal held is not known any more: an alert may be told twice, or late.",
+            description: "The content of the old journal is lost: an alert may be sent twice, or late.",
         },
         Loss::Unreadable => Texts {
             alert: "RouterJournalUnreadable",

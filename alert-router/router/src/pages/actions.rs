@@ -171,7 +171,7 @@ impl Actions {
             return Err(answer(403, "Only an example", text));
         }
         let Some(wish) = self.parse(head.path()) else {
-            let text = &Notice::new("This link is not valid any more", "Use that of a newer message.");
+            let text = &Notice::new("This link is not valid any more", "Use the link in a newer message.");
             return Err(answer(403, "Not valid", text));
         };
         let groups = self.shared.engine().firing_groups();

@@ -73,7 +73,7 @@ fn to_html(markdown: &str, published: fn(&str) -> Option<String>) -> String {
             Some(Event::Start(Tag::Link { link_type, dest_url: url?.into(), title, id }))
         }
         Event::End(TagEnd::Link) => {
-            Some(unpublished.take().map_or(event, |file| Event::Text(format!(" ({file} in the sources)").into())))
+            Some(unpublished.take().map_or(event, |file| Event::Text(format!(" ({file} in the manual)").into())))
         }
         other => Some(other),
     });
@@ -102,7 +102,7 @@ mod tests {
     #[test]
     fn links_lead_to_the_other_runbook_or_to_the_repository() {
         let text = "[a](NodeSwapOn.md) [b](../../docs/restore.md) [c](https://openzfs.org/a.md)";
-        let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (docs/restore.md in the sources) <a href="https://openzfs.org/a.md">c</a>"#;
+        let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (docs/restore.md in the manual) <a href="https://openzfs.org/a.md">c</a>"#;
         assert_eq!(to_html(text, |_| None), format!("<p>{links}</p>\n"));
         let page = to_html(text, |path| Some(format!("https://git.example/{path}")));
         assert!(page.contains(r#" <a href="https://git.example/docs/restore.md">b</a> "#), "{page}");

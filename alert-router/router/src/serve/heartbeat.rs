@@ -115,11 +115,11 @@ fn ill(shared: &Shared) -> Option<String> {
         return Some(format!("journal: {reason}"));
     }
     if let Some((source, _)) = shared.engine().senders().find(|(_, status)| status.silent) {
-        return Some(format!("no word from {source}"));
+        return Some(format!("no webhook from {source}"));
     }
     let now = shared.clock.now();
     metrics_page::targets(shared).into_iter().find_map(|(name, status)| {
         let late = status.oldest.is_some_and(|oldest| now.since(oldest) > TOO_OLD);
-        (status.stopped || late).then(|| format!("target {name} is not told"))
+        (status.stopped || late).then(|| format!("messages do not reach the target {name}"))
     })
 }

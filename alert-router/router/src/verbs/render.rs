@@ -42,7 +42,7 @@ fn shown(body: &[u8], target: Medium, source: &str) -> Result<String> {
     let webhook = parse(body, &Limits::default()).context("read the webhook")?;
     let now = Timestamp(i64::try_from(Reading::now().unix.as_millis()).unwrap_or(i64::MAX));
     let Some(Preview { line, discord, mail }) = preview(&webhook, source, now) else {
-        bail!("this webhook would not be told by itself: it holds no alert, or only a watchdog");
+        bail!("this webhook causes no message: it has no alert, or only the Watchdog");
     };
     Ok(match target {
         Medium::Line => format!("{line}\n"),

@@ -1,3 +1,3 @@
 routes:
   match: ["a=b"]
-#> routes: the root must match everything, so `match` cannot stand there
+#> routes: the root must match everything, so it cannot have `match`

@@ -163,7 +163,7 @@ impl Discord {
     async fn check(&self, credentials: &Credentials) -> Result<String> {
         let url = self.url(credentials)?;
         self.request(Method::GET, &url.lookup(), None, credentials).await?;
-        Ok(format!("the webhook {} is there", url.id()))
+        Ok(format!("the webhook {} exists", url.id()))
     }
 
     async fn send_test(&self, test: &TestMessage, credentials: &Credentials) -> Result<()> {

@@ -174,7 +174,7 @@ pub fn remedy(response: &Response, file: &SecretFile) -> String {
         (404, None | Some(10_015)) => {
             format!("Discord no longer knows this webhook: create a new one and put its URL into {file}")
         }
-        (401, _) => format!("Discord refuses the token of this webhook: copy its URL anew into {file}"),
+        (401, _) => format!("Discord refuses the token of this webhook: copy its URL again into {file}"),
         _ => describe(response),
     }
 }

@@ -83,7 +83,7 @@ impl ServiceUser {
         if uid == self.uid {
             return Ok(look());
         }
-        setgroups(&self.groups).context("only root can look as another user")?;
+        setgroups(&self.groups).context("only root can check as another user")?;
         let seen = setegid(self.gid).and_then(|()| seteuid(self.uid)).map(|()| look());
         seteuid(uid).and_then(|()| setegid(gid)).and_then(|()| setgroups(&groups))?;
         Ok(seen?)

@@ -38,7 +38,7 @@ If it did not ring, these are the usual reasons:
   Inactive Timeout, the shortest time.
 - The phone keeps Discord silent: Do not disturb or Focus, or its battery settings.
 Try again with: sudo gjallarhorn-router send-test
-More reasons: docs/discord.md in the sources
+More reasons: docs/discord.md in the manual (/usr/share/doc/gjallarhorn-router)
 ";
 
 const LOGIN: &str = "
@@ -152,7 +152,7 @@ fn carry_out(path: &Path, changes: &[Change], flags: &SetupOptions) -> Result<bo
         return Ok(true);
     }
     if changes.is_empty() {
-        print("All files are as they should be already.\n");
+        print("Nothing has to be changed.\n");
         return Ok(true);
     }
     if !flags.yes && !confirm(&changes, has_service)? {
@@ -173,7 +173,7 @@ fn carry_out(path: &Path, changes: &[Change], flags: &SetupOptions) -> Result<bo
 fn confirm(changes: &[&Change], has_service: bool) -> Result<bool> {
     print("\nThese files will be changed:\n");
     changes.iter().for_each(|change| print(&format!("  {}\n", change.path().display())));
-    let restart = if has_service { ", and the service restarted" } else { "" };
+    let restart = if has_service { " and restart the service" } else { "" };
     ask_yes(&format!("Change them{restart}?"), true)
 }
 

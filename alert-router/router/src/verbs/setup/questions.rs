@@ -12,7 +12,7 @@ use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::{Options, SetupOptions};
 
 const HEARTBEAT: &str = "\
-Who tells you that this router is dead? A service outside your house can, such as healthchecks.io: the router requests a URL
+A service outside your house, such as healthchecks.io, can tell you when this router is down: the router requests a URL
 there every minute, and the service alerts you when that stops.
 URL for these requests";
 
