@@ -1,4 +1,5 @@
-# Alerts of public rule sets as they reach the router: names, labels and texts are facts of those sets.
+# Alerts of public rule sets as they reach the router. Their names and labels are those of the sets. The texts are our own, in the
+# shape that those of the sets have: what they name, in which order, and what they append.
 # public-alerts.md shows what a phone makes of each; the test `engine/public.rs` keeps both together.
 #
 # `from` names the labels that Prometheus adds for the exporter which reported the alert. `labels` are the alert's own. In
@@ -64,8 +65,8 @@ sets:
         severity: warning
         from: *ksm
         labels: {uid: 8b6e1c52-0c3c-4a39, reason: CrashLoopBackOff}
-        summary: Pod is crash looping.
-        description: 'Pod {namespace}/{pod} ({container}) is in waiting state (reason: "CrashLoopBackOff") on cluster .'
+        summary: Pod keeps crashing.
+        description: 'Pod {namespace}/{pod} ({container}) is held back before its next start (state: "CrashLoopBackOff") on cluster .'
         alerts:
           - {namespace: media, pod: jellyfin-0, container: jellyfin}
           - {namespace: media, pod: sonarr-0, container: sonarr}
@@ -74,110 +75,97 @@ sets:
         severity: warning
         from: *ksm
         labels: {namespace: media, pod: jellyfin-0, container: jellyfin, reason: CrashLoopBackOff}
-        summary: Pod is crash looping.
-        description: 'Pod {namespace}/{pod} ({container}) is in waiting state (reason: "CrashLoopBackOff") on cluster .'
+        summary: Pod keeps crashing.
+        description: 'Pod {namespace}/{pod} ({container}) is held back before its next start (state: "CrashLoopBackOff") on cluster .'
       - name: KubePodCrashLooping
         severity: warning
         from: *ksm
         labels: {namespace: media, pod: jellyfin-0, reason: CrashLoopBackOff}
-        summary: Pod is crash looping.
-        description: 'Pod {namespace}/{pod} ({container}) is in waiting state (reason: "CrashLoopBackOff") on cluster .'
+        summary: Pod keeps crashing.
+        description: 'Pod {namespace}/{pod} ({container}) is held back before its next start (state: "CrashLoopBackOff") on cluster .'
         alerts:
           - {container: jellyfin}
           - {container: vpn}
       - name: KubePodNotReady
         severity: warning
         labels: {namespace: home, pod: home-assistant-7d9c5f6b8-x2v4q}
-        summary: Pod has been in a non-ready state for more than 15 minutes.
-        description: Pod {namespace}/{pod} has been in a non-ready state for longer than 15 minutes on cluster .
+        summary: Pod has taken no traffic for over 15 minutes.
+        description: Pod {namespace}/{pod} has not passed its readiness check in the past 15 minutes on cluster .
       - name: KubeContainerWaiting
         severity: warning
         from: *ksm
         labels: {namespace: media, pod: sonarr-0, container: sonarr, reason: ImagePullBackOff}
-        summary: Pod container waiting longer than 1 hour
-        description: >-
-          pod/{pod} in namespace {namespace} on container {container} has been in waiting state for longer than 1 hour.
-          (reason: "{reason}") on cluster .
+        summary: Container not started after 1 hour
+        description: 'pod/{pod} in namespace {namespace} on container {container} has waited over 1 hour for its start. (cause: "{reason}") on cluster .'
       - name: KubeDeploymentReplicasMismatch
         severity: warning
         from: *ksm
         labels: {namespace: media, deployment: jellyfin}
-        summary: Deployment has not matched the expected number of replicas.
-        description: >-
-          Deployment {namespace}/{deployment} has not matched the expected number of replicas for longer than 15 minutes on
-          cluster .
+        summary: Deployment has more or fewer pods than it asks for.
+        description: Deployment {namespace}/{deployment} has had more or fewer pods than it asks for during the past 15 minutes on cluster .
       - name: KubeDeploymentGenerationMismatch
         severity: warning
         from: *ksm
         labels: {namespace: media, deployment: jellyfin}
-        summary: Deployment generation mismatch due to possible roll-back
-        description: >-
-          Deployment generation for {namespace}/{deployment} does not match, this indicates that the Deployment has failed but
-          has not been rolled back on cluster .
+        summary: Deployment version lags behind its specification
+        description: Deployment version of {namespace}/{deployment} lags behind, which usually means that an update broke and that nobody has gone back to the one before on cluster .
       - name: KubeDeploymentRolloutStuck
         severity: warning
         from: *ksm
         labels: {namespace: home, deployment: zigbee2mqtt, condition: Progressing, status: "false"}
-        summary: Deployment rollout is not progressing.
-        description: Rollout of deployment {namespace}/{deployment} is not progressing for longer than 15 minutes on cluster .
+        summary: Deployment update is standing still.
+        description: Update of deployment {namespace}/{deployment} is standing still since over 15 minutes ago on cluster .
       - name: KubeStatefulSetReplicasMismatch
         severity: warning
         from: *ksm
         labels: {namespace: db, statefulset: postgres}
-        summary: StatefulSet has not matched the expected number of replicas.
-        description: >-
-          StatefulSet {namespace}/{statefulset} has not matched the expected number of replicas for longer than 15 minutes on
-          cluster .
+        summary: StatefulSet has more or fewer pods than it asks for.
+        description: StatefulSet {namespace}/{statefulset} has had more or fewer pods than it asks for during the past 15 minutes on cluster .
       - name: KubeDaemonSetRolloutStuck
         severity: warning
         from: *ksm
         labels: {namespace: metallb-system, daemonset: speaker}
-        summary: DaemonSet rollout is stuck.
-        description: DaemonSet {namespace}/{daemonset} has not finished or progressed for at least 15m on cluster .
+        summary: DaemonSet update is standing still.
+        description: DaemonSet {namespace}/{daemonset} has updated no further node in the past 15m on cluster .
       - name: KubeDaemonSetMisScheduled
         severity: warning
         from: *ksm
         labels: {namespace: metallb-system, daemonset: speaker}
         value: '1'
-        summary: DaemonSet pods are misscheduled.
-        description: '{value} Pods of DaemonSet {namespace}/{daemonset} are running where they are not supposed to run on cluster .'
+        summary: DaemonSet copies are on the wrong nodes.
+        description: '{value} Pods of DaemonSet {namespace}/{daemonset} are on nodes that its selector does not name on cluster .'
       - name: KubeJobFailed
         severity: warning
         from: *ksm
         labels: {condition: "true"}
-        summary: Job failed to complete.
-        description: >-
-          Job {namespace}/{job_name} failed to complete. Removing failed job after investigation should clear this alert on
-          cluster .
+        summary: Job has ended with an error.
+        description: Job {namespace}/{job_name} has ended with an error. Read its log and then delete it to end this alert on cluster .
         alerts:
           - {namespace: db, job_name: pg-dump-29391240}
           - {namespace: db, job_name: pg-dump-29392680}
       - name: KubeJobNotCompleted
         severity: warning
         labels: {namespace: photos, job_name: restic-backup-29391240}
-        summary: Job did not complete in time
-        description: Job {namespace}/{job_name} is taking more than 12h 0m 0s to complete on cluster .
+        summary: Job is running for too long
+        description: Job {namespace}/{job_name} is still running 12h 0m 0s after its start on cluster .
       - name: KubeHpaMaxedOut
         severity: warning
         from: *ksm
         labels: {namespace: web, horizontalpodautoscaler: blog}
-        summary: HPA is running at max replicas
-        description: >-
-          HPA {namespace}/{horizontalpodautoscaler} has been running at max replicas for longer than 15 minutes on cluster .
+        summary: HPA is at its upper limit
+        description: HPA {namespace}/{horizontalpodautoscaler} has been unable to add a pod during the past 15 minutes on cluster .
       - name: KubePersistentVolumeFillingUp
         severity: critical
         from: *kubelet
         labels: {namespace: media, persistentvolumeclaim: jellyfin-config}
         value: 2.317%
-        summary: PersistentVolume is filling up.
-        description: 'The PersistentVolume claimed by {persistentvolumeclaim} in Namespace {namespace}  is only {value} free.'
+        summary: PersistentVolume is short of space.
+        description: 'The PersistentVolume of {persistentvolumeclaim} in Namespace {namespace}  is down to {value} of its space.'
       - name: KubePersistentVolumeFillingUp
         severity: warning
         from: *kubelet
-        summary: PersistentVolume is filling up.
-        description: >-
-          Based on recent sampling, the PersistentVolume claimed by {persistentvolumeclaim} in Namespace {namespace}  is
-          expected to fill up within four days. Currently {value} is available.
+        summary: PersistentVolume is short of space.
+        description: 'At the present rate, the PersistentVolume of {persistentvolumeclaim} in Namespace {namespace}  is going to be full in under four days. So far {value} is unused.'
         alerts:
           - {namespace: media, persistentvolumeclaim: jellyfin-config, value: 12.31%}
           - {namespace: db, persistentvolumeclaim: data-postgres-0, value: 13.9%}
@@ -186,20 +174,20 @@ sets:
         from: *kubelet
         labels: {namespace: home, persistentvolumeclaim: frigate}
         value: 1.1%
-        summary: PersistentVolumeInodes are filling up.
-        description: 'The PersistentVolume claimed by {persistentvolumeclaim} in Namespace {namespace}  only has {value} free inodes.'
+        summary: PersistentVolumeInodes are nearly used up.
+        description: 'The PersistentVolume of {persistentvolumeclaim} in Namespace {namespace}  only keeps {value} of its inodes unused.'
       - name: KubePersistentVolumeErrors
         severity: critical
         from: *ksm
         labels: {persistentvolume: pvc-1b7f2d40-5c0e, phase: Failed}
-        summary: PersistentVolume is having issues with provisioning.
-        description: 'The persistent volume {persistentvolume}  has status {phase}.'
+        summary: PersistentVolume is not being created.
+        description: 'The persistent volume {persistentvolume}  is in the phase {phase}.'
       - name: KubeNodeNotReady
         severity: warning
         from: *ksm
         labels: {condition: Ready, status: "true"}
-        summary: Node is not ready.
-        description: '{node} has been unready for more than 15 minutes on cluster .'
+        summary: Node takes no pods.
+        description: '{node} has taken no pods in the past 15 minutes on cluster .'
         alerts:
           - {node: pi-2}
           - {node: pi-3}
@@ -207,79 +195,75 @@ sets:
         severity: warning
         from: *ksm
         labels: {node: pi-2, effect: NoSchedule, key: node.kubernetes.io/unreachable}
-        summary: Node is unreachable.
-        description: '{node} is unreachable and some workloads may be rescheduled on cluster .'
+        summary: Node is out of contact.
+        description: '{node} is out of contact and its pods will be moved elsewhere on cluster .'
       - name: KubeNodeReadinessFlapping
         severity: warning
         labels: {node: pi-2}
         value: '6'
-        summary: Node readiness status is flapping.
-        description: The readiness status of node {node} has changed {value} times in the last 15 minutes on cluster .
+        summary: Node condition goes up and down.
+        description: The condition Ready of node {node} has flipped {value} times within 15 minutes on cluster .
       - name: KubeletTooManyPods
         severity: info
         labels: {node: odin}
         value: 96.4%
-        summary: Kubelet is running at capacity.
-        description: Kubelet '{node}' is running at {value} of its Pod capacity on cluster .
+        summary: Kubelet is nearly full.
+        description: Kubelet '{node}' has filled {value} of its places for pods on cluster .
       - name: KubeletServerCertificateExpiration
         severity: warning
         from: *kubelet
         value: 6d 20h 3m 1s
-        summary: Kubelet server certificate is about to expire.
-        description: Server certificate for Kubelet on node {node} expires in {value} on cluster .
+        summary: Kubelet serving certificate runs out soon.
+        description: Serving certificate of Kubelet on node {node} expires after another {value} on cluster .
       - name: KubeClientCertificateExpiration
         severity: critical
         labels: {job: apiserver}
-        summary: Client certificate is about to expire.
-        description: >-
-          A client certificate used to authenticate to kubernetes apiserver is expiring in less than 24.0 hours on cluster .
+        summary: Certificate of a client runs out soon.
+        description: A certificate with which some client logs in at the apiserver is valid for under 24.0 hours on cluster .
       - name: KubeAPIDown
         severity: critical
         labels: {job: apiserver}
-        summary: Target disappeared from Prometheus target discovery.
-        description: KubeAPI has disappeared from Prometheus target discovery.
+        summary: Scrape target is missing in Prometheus.
+        description: KubeAPI is missing among the scrape targets of Prometheus.
       - name: KubeAPIErrorBudgetBurn
         severity: critical
         labels: {long: 1h, short: 5m}
-        summary: The API server is burning too much error budget.
-        description: The API server is burning too much error budget on cluster .
+        summary: The API server fails more requests than its objective allows.
+        description: The API server fails more requests than its objective allows on cluster .
       - name: KubeMemoryOvercommit
         severity: warning
-        summary: Cluster has overcommitted memory resource requests.
+        summary: Cluster has promised too much memory.
         value: 1.244G
-        description: >-
-          Cluster  has overcommitted memory resource requests for Pods by {value} bytes and cannot tolerate node failure.
+        description: 'Cluster  has promised its Pods {value} bytes more memory than would remain after the loss of one node.'
       - name: KubeQuotaExceeded
         severity: warning
         from: *ksm
         labels: {namespace: media, resource: requests.memory, resourcequota: default}
         value: 102.4%
-        summary: Namespace quota has exceeded the limits.
-        description: Namespace {namespace} is using {value} of its {resource} quota on cluster .
+        summary: Namespace allowance is overdrawn.
+        description: Namespace {namespace} has claimed {value} of its allowance for {resource} on cluster .
       - name: KubeVersionMismatch
         severity: warning
         value: '2'
-        summary: Different semantic versions of Kubernetes components running.
-        description: There are {value} different semantic versions of Kubernetes components running on cluster .
+        summary: Parts of Kubernetes run in unequal versions.
+        description: We count {value} unequal versions among the parts of Kubernetes on cluster .
       - name: CPUThrottlingHigh
         severity: info
         labels: {namespace: home, pod: frigate-0, container: frigate}
         value: 41.8%
-        summary: Processes experience elevated CPU throttling.
-        description: '{value} throttling of CPU in namespace {namespace} for container {container} in pod {pod} on cluster .'
+        summary: Programs often wait for their CPU limit.
+        description: '{value} of periods are cut short in namespace {namespace} for container {container} in pod {pod} on cluster .'
       - name: TargetDown
         severity: warning
         labels: {job: node-exporter, namespace: monitoring, service: kps-prometheus-node-exporter}
         value: '33.33'
-        summary: One or more targets are unreachable.
-        description: '{value}% of the {job}/{service} targets in {namespace} namespace are down.'
+        summary: Some scrapes get no answer.
+        description: '{value}% of the scrapes of {job}/{service} in {namespace} namespace get no answer.'
       - name: ConfigReloaderSidecarErrors
         severity: warning
         from: *prometheus
-        summary: config-reloader sidecar has not had a successful reload for 10m
-        description: >-
-          Errors encountered while the {pod} config-reloader sidecar attempts to sync config in {namespace} namespace. As a
-          result, configuration for service running in {pod} may be stale and cannot be updated anymore.
+        summary: config-reloader helper has applied no change in 10m
+        description: Trouble was logged when the helper of {pod} tried to apply new settings in {namespace} namespace. Until that is mended, the program in {pod} goes on with the settings that it had.
 
   - name: Hosts (node-exporter mixin)
     alerts:
@@ -288,16 +272,14 @@ sets:
         from: *node-exporter
         labels: {device: /dev/sda2, fstype: ext4, mountpoint: /var/lib}
         value: '12.03'
-        summary: Filesystem is predicted to run out of space within the next 24 hours.
-        description: >-
-          Filesystem on {device}, mounted on {mountpoint}, at {instance} has only {value}% available space left and is filling
-          up.
+        summary: Filesystem is likely to be completely full in under 24 hours.
+        description: Filesystem on {device}, mounted on {mountpoint}, at {instance} is down to {value}% of its space and keeps growing.
       - name: NodeFilesystemAlmostOutOfSpace
         severity: critical
         from: *node-exporter
         labels: {fstype: ext4}
-        summary: Filesystem has less than 3% space left.
-        description: Filesystem on {device}, mounted on {mountpoint}, at {instance} has only {value}% available space left.
+        summary: Filesystem is over 97% full.
+        description: Filesystem on {device}, mounted on {mountpoint}, at {instance} is down to {value}% of its space.
         alerts:
           - {device: /dev/sda2, mountpoint: /, value: '2.61'}
           - {device: /dev/mapper/data-srv, mountpoint: /srv, value: '1.08'}
@@ -307,44 +289,42 @@ sets:
         from: *alone
         labels: {device: /dev/sda2, fstype: ext4, mountpoint: /}
         value: '3.50'
-        summary: Filesystem is predicted to run out of inodes within the next 4 hours.
-        description: >-
-          Filesystem on {device}, mounted on {mountpoint}, at {instance} has only {value}% available inodes left and is filling
-          up fast.
+        summary: Filesystem is likely to have used its last inode in under 4 hours.
+        description: Filesystem on {device}, mounted on {mountpoint}, at {instance} is down to {value}% of its inodes and loses more quickly.
       - name: NodeNetworkReceiveErrs
         severity: warning
         from: *node-exporter
         labels: {device: enp1s0}
         value: '240'
-        summary: Network interface is reporting many receive errors.
-        description: '{instance} interface {device} has encountered {value} receive errors in the last two minutes.'
+        summary: Network interface is getting damaged packets.
+        description: '{instance} interface {device} has counted {value} damaged packets within two minutes.'
       - name: NodeNetworkInterfaceFlapping
         severity: warning
         from: *node-exporter
         labels: {device: enp1s0}
-        summary: Network interface is often changing its status
-        description: Network interface "{device}" changing its up status often on node-exporter {namespace}/{pod}
+        summary: Network interface is losing its link again and again
+        description: Network interface "{device}" losing its link repeatedly, says node-exporter {namespace}/{pod}
       - name: NodeHighNumberConntrackEntriesUsed
         severity: warning
         from: *node-exporter
         value: 81.2%
-        summary: Number of conntrack are getting close to the limit.
-        description: '{instance} {value} of conntrack entries are used.'
+        summary: Table of tracked connections is nearly full.
+        description: '{instance} {value} of the table of connections is taken.'
       - name: NodeTextFileCollectorScrapeError
         severity: warning
         from: *node-exporter
-        summary: Node Exporter text file collector failed to scrape.
-        description: Node Exporter text file collector on {instance} failed to scrape.
+        summary: Node Exporter textfile folder has an unreadable file.
+        description: Node Exporter textfile folder on {instance} has an unreadable file.
       - name: NodeClockSkewDetected
         severity: warning
         from: *node-exporter
-        summary: Clock skew detected.
-        description: Clock at {instance} is out of sync by more than 0.05s. Ensure NTP is configured correctly on this host.
+        summary: Clock wrong.
+        description: Clock at {instance} is off by over 0.05s. Look at the time service of this machine.
       - name: NodeClockNotSynchronising
         severity: warning
         from: *node-exporter
-        summary: Clock not synchronising.
-        description: Clock at {instance} is not synchronising. Ensure NTP is configured on this host.
+        summary: Clock without a time source.
+        description: Clock at {instance} is following no time source. Start a time service on this machine.
         alerts:
           - {node: pi-1, instance: "192.168.1.21:9100"}
           - {node: pi-2, instance: "192.168.1.22:9100"}
@@ -353,58 +333,51 @@ sets:
         severity: critical
         from: *node-exporter
         labels: {device: md0}
-        summary: RAID Array is degraded.
-        description: >-
-          RAID array '{device}' at {instance} is in degraded state due to one or more disks failures. Number of spare drives is
-          insufficient to fix issue automatically.
+        summary: RAID Array is missing a disk.
+        description: RAID array '{device}' at {instance} is running with fewer disks than it was built with. No spare is left that could take the place of the lost one.
       - name: NodeRAIDDiskFailure
         severity: warning
         from: *node-exporter
         labels: {device: md0, state: failed}
-        summary: Failed device in RAID array.
-        description: >-
-          At least one device in RAID array at {instance} failed. Array '{device}' needs attention and possibly a disk swap.
+        summary: Broken member in a RAID set.
+        description: One member or more of a RAID set at {instance} broke. Set '{device}' probably needs a new disk.
       - name: NodeFileDescriptorLimit
         severity: critical
         from: *node-exporter
         value: '91.00'
-        summary: Kernel is predicted to exhaust file descriptors limit soon.
-        description: File descriptors limit at {instance} is currently at {value}%.
+        summary: Kernel will soon refuse to open more files.
+        description: Table of open files at {instance} is {value}% full.
       - name: NodeCPUHighUsage
         severity: info
         from: *node-exporter
         value: '97.12'
-        summary: High CPU usage.
-        description: CPU usage at {instance} has been above 90% for the last 15 minutes, is currently at {value}%.
+        summary: Busy processors.
+        description: Processor time at {instance} has stayed over 90% during 15 minutes, and is now {value}%.
       - name: NodeSystemSaturation
         severity: warning
         from: *node-exporter
         value: '3.10'
-        summary: System saturated, load per core is very high.
-        description: >-
-          System load per core at {instance} has been above 2 for the last 15 minutes, is currently at {value}. This might
-          indicate this instance resources saturation and can cause it becoming unresponsive.
+        summary: Machine overloaded, many tasks wait for a core.
+        description: Machine load for each core at {instance} has stayed over 2 during 15 minutes, and is now {value}. Programs on such a machine answer slowly or not at all.
       - name: NodeMemoryHighUtilization
         severity: warning
         from: *node-exporter
         value: '93.40'
-        summary: Host is running out of memory.
-        description: Memory is filling up at {instance}, has been above 90% for the last 15 minutes, is currently at {value}%.
+        summary: Host is short of memory.
+        description: Memory is scarce at {instance}, has stayed over 90% during 15 minutes, and is now {value}% used.
       - name: NodeDiskIOSaturation
         severity: warning
         from: *node-exporter
         labels: {device: sda}
         value: '14.20'
-        summary: Disk IO queue is high.
-        description: >-
-          Disk IO queue (aqu-sq) is high on {device} at {instance}, has been above 10 for the last 30 minutes, is currently at
-          {value}. This symptom might indicate disk saturation.
+        summary: Disk requests are piling up.
+        description: Disk requests (aqu-sq) are piling up on {device} at {instance}, have stayed over 10 during 30 minutes, and are now {value}. The disk probably cannot keep up.
       - name: NodeSystemdServiceFailed
         severity: warning
         from: *node-exporter
         labels: {state: failed, type: simple}
-        summary: Systemd service has entered failed state.
-        description: Systemd service {name} has entered failed state at {instance}
+        summary: Systemd service has stopped with an error.
+        description: Systemd service {name} has stopped with an error at {instance}
         alerts:
           - {name: nfs-server.service}
           - {name: smartd.service}
@@ -412,16 +385,14 @@ sets:
         severity: warning
         from: *node-exporter
         labels: {name: zigbee2mqtt.service}
-        summary: Systemd service keeps restaring, possibly crash looping.
-        description: >-
-          Systemd service {name} has being restarted too many times at {instance} for the last 15 minutes. Please check if
-          service is crash looping.
+        summary: Systemd service keeps starting again, perhaps after crashes.
+        description: Systemd service {name} has started again and again at {instance} for about 15 minutes. Read its journal to see why it ends.
       - name: NodeBondingDegraded
         severity: warning
         from: *node-exporter
         labels: {master: bond0}
-        summary: Bonding interface is degraded.
-        description: Bonding interface {master} on {instance} is in degraded state due to one or more slave failures.
+        summary: Bonding interface has lost a link.
+        description: Bonding interface {master} on {instance} is working with fewer links than it was given.
 
   - name: Hosts (Awesome Prometheus alerts)
     alerts:
@@ -430,46 +401,46 @@ sets:
         from: *alone
         labels: {device: /dev/sda2, fstype: ext4, mountpoint: /var, nodename: odin}
         value: '7.316521'
-        summary: Host out of disk space (instance {instance})
-        description: "Disk is almost full (< 10% left)\n  VALUE = {value}\n  LABELS = map[device:/dev/sda2 fstype:ext4]"
+        summary: Host short of storage (instance {instance})
+        description: "Disk is nearly used up (< 10% unused)\n  VALUE = {value}\n  LABELS = map[device:/dev/sda2 fstype:ext4]"
       - name: HostOutOfMemory
         severity: warning
         from: *alone
         labels: {nodename: odin}
         value: '6.2'
-        summary: Host out of memory (instance {instance})
-        description: "Node memory is filling up (< 10% left)\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100 job:node]"
+        summary: Host short of RAM (instance {instance})
+        description: "Node RAM is nearly used up (< 10% unused)\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100 job:node]"
       - name: HostHighCpuLoad
         severity: warning
         from: *alone
         value: '88.1'
-        summary: Host high CPU load (instance {instance})
-        description: "CPU load is > 80%\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100]"
+        summary: Host very busy (instance {instance})
+        description: "Processor time is > 80%\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100]"
       - name: HostOomKillDetected
         severity: warning
         from: *alone
         value: '1'
-        summary: Host OOM kill detected (instance {instance})
-        description: "OOM kill detected\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100 job:node]"
+        summary: Host ended a process for lack of RAM (instance {instance})
+        description: "Process ended for lack of RAM\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100 job:node]"
       - name: HostSystemdServiceCrashed
         severity: warning
         from: *alone
         labels: {name: nfs-server.service, state: failed}
         value: '1'
-        summary: Host systemd service crashed (instance {instance})
-        description: "systemd service {name} crashed\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100 job:node]"
+        summary: Host with a broken unit (instance {instance})
+        description: "systemd service {name} went down\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.12:9100 job:node]"
       - name: HostPhysicalComponentTooHot
         severity: warning
         from: *alone
         labels: {chip: platform_coretemp_0, sensor: temp1}
         value: '84'
-        summary: Host physical component too hot (instance {instance})
-        description: "Physical hardware component too hot\n  VALUE = {value}\n  LABELS = map[chip:platform_coretemp_0]"
+        summary: Host sensor over its limit (instance {instance})
+        description: "Heat sensor over its limit\n  VALUE = {value}\n  LABELS = map[chip:platform_coretemp_0]"
       - name: InstanceDown
         severity: critical
         from: *alone
-        summary: Instance {instance} down
-        description: '{instance} of job {job} has been down for more than 5 minutes.'
+        summary: Instance {instance} silent
+        description: '{instance} of job {job} has answered no scrape in over 5 minutes.'
         alerts:
           - {instance: "192.168.1.21:9100"}
           - {instance: "192.168.1.22:9100"}
@@ -477,14 +448,14 @@ sets:
         severity: warning
         labels: {job: cadvisor, instance: "odin:8080", name: jellyfin, image: "jellyfin/jellyfin:10.11", id: /docker/4f1c}
         value: '71'
-        summary: Container killed (instance {instance})
-        description: "A container has disappeared\n  VALUE = {value}\n  LABELS = map[id:/docker/4f1c image:jellyfin]"
+        summary: Container gone (instance {instance})
+        description: "A container is no longer seen\n  VALUE = {value}\n  LABELS = map[id:/docker/4f1c image:jellyfin]"
       - name: ApcUpsAcInputOutage
         severity: warning
         labels: {job: apcupsd, instance: "odin:9162", ups_name: rack}
         value: 2m 10s
-        summary: APC UPS AC input outage (instance {instance})
-        description: "UPS now running on battery (since {value})\n  VALUE = 0\n  LABELS = map[instance:odin:9162 job:apcupsd]"
+        summary: APC UPS without mains (instance {instance})
+        description: "Battery in use (for {value})\n  VALUE = 0\n  LABELS = map[instance:odin:9162 job:apcupsd]"
 
   - name: Prometheus and Alertmanager
     alerts:
@@ -493,72 +464,69 @@ sets:
         from: *prometheus
         labels: {rule_group: /etc/prometheus/rules/home.yaml;home}
         value: '12'
-        summary: Prometheus is failing rule evaluations.
-        description: Prometheus {namespace}/{pod} has failed to evaluate {value} rules in the last 5m.
+        summary: Prometheus cannot compute some rules.
+        description: Prometheus {namespace}/{pod} has given up on {value} rules within 5m.
       - name: PrometheusNotIngestingSamples
         severity: warning
         from: *prometheus
-        summary: Prometheus is not ingesting samples.
-        description: Prometheus {namespace}/{pod} is not ingesting samples.
+        summary: Prometheus is storing no new data.
+        description: Prometheus {namespace}/{pod} is storing no new data.
       - name: PrometheusRemoteStorageFailures
         severity: critical
         from: *prometheus
         labels: {remote_name: mimir, url: "https://mimir.example.org/api/v1/push"}
         value: '7.2'
-        summary: Prometheus fails to send samples to remote storage.
-        description: 'Prometheus {namespace}/{pod} failed to send {value}% of the samples to {remote_name}:{url}'
+        summary: Prometheus cannot hand its data to the remote store.
+        description: Prometheus {namespace}/{pod} did not get {value}% of its data through to {remote_name}:{url}
       - name: PrometheusOperatorReconcileErrors
         severity: warning
         labels: {namespace: monitoring, controller: alertmanager}
         value: 25%
-        summary: Errors while reconciling objects.
-        description: '{value} of reconciling operations failed for {controller} controller in {namespace} namespace.'
+        summary: Objects are not brought up to date.
+        description: '{value} of the updates by the {controller} controller in {namespace} namespace went wrong.'
       - name: AlertmanagerFailedReload
         severity: critical
         from: *alertmanager
-        summary: Reloading an Alertmanager configuration has failed.
-        description: Configuration has failed to load for {namespace}/{pod}.
+        summary: Reading new settings into an Alertmanager went wrong.
+        description: New settings were refused, and the old ones kept, by {namespace}/{pod}.
       - name: AlertmanagerFailedToSendAlerts
         severity: warning
         from: *alertmanager
         labels: {integration: email}
         value: 50%
-        summary: An Alertmanager instance failed to send notifications.
-        description: Alertmanager {namespace}/{pod} failed to send {value} of notifications to {integration}.
+        summary: An Alertmanager instance cannot deliver messages.
+        description: Alertmanager {namespace}/{pod} did not deliver {value} of its messages by {integration}.
       - name: AlertmanagerClusterDown
         severity: critical
         labels: {job: kps-alertmanager, namespace: monitoring, service: kps-alertmanager}
         value: 50%
-        summary: Half or more of the Alertmanager instances within the same cluster are down.
-        description: >-
-          {value} of Alertmanager instances within the {job} cluster have been up for less than half of the last 5m.
+        summary: No majority of the Alertmanagers that work together is running at present.
+        description: '{value} of the Alertmanagers that make up {job} were running for under half of the past 5m.'
 
   - name: etcd
     alerts:
       - name: etcdNoLeader
         severity: critical
         labels: {job: etcd, instance: "192.168.1.21:2381"}
-        summary: etcd cluster has no leader.
-        description: 'etcd cluster "{job}": member {instance} has no leader.'
+        summary: etcd election without a winner.
+        description: 'etcd group "{job}": voter {instance} knows no winner.'
       - name: etcdMembersDown
         severity: warning
         labels: {job: etcd}
         value: '1'
-        summary: etcd cluster members are down.
-        description: 'etcd cluster "{job}": members are down ({value}).'
+        summary: etcd voters are missing.
+        description: 'etcd group "{job}": voters are missing ({value}).'
       - name: etcdHighFsyncDurations
         severity: warning
         labels: {job: etcd, instance: "192.168.1.21:2381", node: pi-1}
         value: '0.7123840000000001'
-        summary: etcd cluster 99th percentile fsync durations are too high.
-        description: 'etcd cluster "{job}": 99th percentile fsync durations are {value}s on etcd instance {instance}.'
+        summary: etcd waits too long for its 1% slowest writes.
+        description: 'etcd group "{job}": the 1% slowest writes take {value}s on etcd voter {instance}.'
       - name: etcdDatabaseQuotaLowSpace
         severity: critical
         labels: {job: kube-etcd, instance: "192.168.1.21:2381", namespace: kube-system, pod: etcd-pi-1, service: kps-kube-etcd}
-        summary: etcd cluster database is running full.
-        description: >-
-          etcd cluster "{job}": database size exceeds the defined quota on etcd instance {instance}, please defrag or increase
-          the quota as the writes to etcd will be disabled when it is full.
+        summary: etcd storage is nearly at its limit.
+        description: 'etcd group "{job}": the data of etcd voter {instance} come close to the allowed size, so compact them or allow more, because a full store accepts no further change.'
 
   - name: Probes (blackbox exporter)
     alerts:
@@ -574,28 +542,28 @@ sets:
         from: *blackbox
         labels: {instance: "https://photos.example.org"}
         value: '0'
-        summary: Blackbox probe failed (instance {instance})
-        description: "Probe failed\n  VALUE = {value}\n  LABELS = map[instance:https://photos.example.org job:blackbox]"
+        summary: Check from outside unsuccessful (instance {instance})
+        description: "Check unsuccessful\n  VALUE = {value}\n  LABELS = map[instance:https://photos.example.org job:blackbox]"
       - name: BlackboxProbeFailed
         severity: critical
         from: *blackbox
         labels: {instance: 192.168.1.1, module: icmp}
         value: '0'
-        summary: Blackbox probe failed (instance {instance})
-        description: "Probe failed\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.1 job:blackbox]"
+        summary: Check from outside unsuccessful (instance {instance})
+        description: "Check unsuccessful\n  VALUE = {value}\n  LABELS = map[instance:192.168.1.1 job:blackbox]"
       - name: BlackboxProbeHttpFailure
         severity: critical
         from: *blackbox
         labels: {instance: "https://photos.example.org"}
         value: '502'
-        summary: Blackbox probe HTTP failure (instance {instance})
-        description: "HTTP status code is not 200-399\n  VALUE = {value}\n  LABELS = map[instance:https://photos.example.org]"
+        summary: Check from outside gets an error page (instance {instance})
+        description: "Response is outside 200-399\n  VALUE = {value}\n  LABELS = map[instance:https://photos.example.org]"
       - name: BlackboxSslCertificateWillExpireSoon
         severity: warning
         from: *blackbox
         value: '12.4'
-        summary: Blackbox SSL certificate will expire soon (instance {instance})
-        description: "SSL certificate expires in less than 20 days\n  VALUE = {value}\n  LABELS = map[job:blackbox]"
+        summary: Checked site with a certificate near its end (instance {instance})
+        description: "TLS validity ends in under 20 days\n  VALUE = {value}\n  LABELS = map[job:blackbox]"
         alerts:
           - {instance: "https://jellyfin.example.org"}
           - {instance: "https://photos.example.org"}
@@ -604,126 +572,118 @@ sets:
       - name: EndpointDown
         severity: critical
         labels: {job: prometheus-blackbox-exporter, instance: "https://jellyfin.example.org", target: jellyfin, namespace: monitoring, pod: prometheus-blackbox-exporter-6f7d9-k2x, service: prometheus-blackbox-exporter, container: blackbox-exporter}
-        summary: 'Endpoint {instance} down'
+        summary: Endpoint {instance} silent
 
   - name: Certificates (cert-manager, Traefik)
     alerts:
       - name: CertManagerCertExpirySoon
         severity: warning
         labels: {namespace: cert-manager, exported_namespace: media}
-        summary: The cert `{name}` is {value} from expiry, it should have been renewed by now.
-        description: >-
-          The domain that this cert covers will be unavailable after {value}. Clients using endpoints that this cert protects
-          will start to fail in {value}.
+        summary: The cert `{name}` is valid for {value} more, and its renewal is overdue.
+        description: Browsers will refuse the site behind this cert after {value}. Programs that connect to it will get errors in {value}.
         alerts:
           - {name: jellyfin-tls, value: 6d 3h 0m 0s}
           - {name: photos-tls, value: 6d 5h 11m 2s}
       - name: CertManagerCertNotReady
         severity: critical
         labels: {namespace: cert-manager, exported_namespace: media, name: jellyfin-tls, condition: "False"}
-        summary: The cert `{name}` is not ready to serve traffic.
-        description: >-
-          This certificate has not been ready to serve traffic for at least 10m. If the cert is being renewed or there is another
-          valid cert, the ingress controller _may_ be able to serve that instead.
+        summary: The cert `{name}` cannot be used yet.
+        description: No usable version of this certificate has existed in the past 10m. While an older one is still valid, the proxy _may_ go on presenting that one.
       - name: CertManagerAbsent
         severity: critical
         labels: {job: cert-manager}
-        summary: Cert Manager has disappeared from Prometheus service discovery.
-        description: New certificates will not be able to be minted, and existing ones can't be renewed until cert-manager is back.
+        summary: Cert Manager is missing among the scrape targets.
+        description: Nothing issues or renews a certificate for as long as cert-manager isn't running.
       - name: Cert-managerCertificateExpiringSoon
         severity: warning
         labels: {job: cert-manager, instance: "10.1.2.30:9402", namespace: cert-manager, pod: cert-manager-7c8f-q9d, exported_namespace: media, name: jellyfin-tls, issuer_name: letsencrypt}
         value: '1.6e+06'
-        summary: Cert-Manager certificate expiring soon (instance {instance})
-        description: "The certificate {name} is expiring in less than 21 days.\n  VALUE = {value}\n  LABELS = map[name:jellyfin-tls]"
+        summary: Cert-Manager validity near its end (instance {instance})
+        description: "The certificate {name} is valid for under 21 days.\n  VALUE = {value}\n  LABELS = map[name:jellyfin-tls]"
       - name: TraefikTLSCertificatesExpiringSoon
         severity: warning
         labels: {sans: home.example.org}
         value: '12'
-        summary: A Traefik-served TLS certificate will expire soon.
-        description: >-
-          The minimum number of days until a Traefik-served certificate expires is {value} days on {sans} which is less than 14
-          but greater than 7.
+        summary: A certificate that Traefik presents is near its end.
+        description: The shortest validity among the certificates that Traefik presents is {value} days, for {sans}, and so lies between 7 and 14 days from now.
       - name: TraefikHighHttp5xxErrorRateService
         severity: critical
         labels: {exported_service: media-jellyfin-8096@kubernetes, job: traefik, instance: "10.1.2.40:9100", namespace: traefik, pod: traefik-6c5b-8xz, service: traefik-metrics}
         value: '11.2'
-        summary: Traefik high HTTP 5xx error rate service (instance {instance})
-        description: "Traefik service 5xx error rate is above 5%\n  VALUE = {value}\n  LABELS = map[service:media-jellyfin-8096]"
+        summary: Traefik gets many 5xx from a backend (instance {instance})
+        description: "Traefik backend answers with 5xx in over 5%\n  VALUE = {value}\n  LABELS = map[service:media-jellyfin-8096]"
 
   - name: GitOps (Flux, Argo CD, Sealed Secrets)
     alerts:
       - name: ReconciliationFailure
         severity: warning
-        summary: Reconciliation failure.
-        message: '{kind} {namespace}/{name} reconciliation has been failing.'
+        summary: Sync unsuccessful.
+        message: '{kind} {namespace}/{name} sync has gone wrong repeatedly.'
         alerts:
           - {kind: Kustomization, namespace: flux-system, name: apps}
           - {kind: HelmRelease, namespace: media, name: jellyfin}
       - name: FluxReconciliationFailure
         severity: warning
         labels: {kind: HelmRelease, exported_namespace: media, name: jellyfin}
-        message: Flux resource has been unhealthy for more than 5m
-        description: '{kind} {exported_namespace}/{name} reconciliation has been failing for more than ten minutes.'
+        message: Flux object has been in a bad state for over 5m
+        description: '{kind} {exported_namespace}/{name} sync has gone wrong again and again during the past ten minutes.'
       - name: FluxKustomizationFailure
         severity: warning
         from: *ksm
         labels: {customresource_kind: Kustomization, exported_namespace: flux-system, name: apps, ready: "False"}
         value: '1'
-        summary: Flux Kustomization Failure (instance {instance})
-        description: "The {customresource_kind} '{name}' in namespace {exported_namespace} is marked as not ready.\n  VALUE = {value}\n  LABELS = map[]"
+        summary: Flux Object Not Applied (instance {instance})
+        description: "The {customresource_kind} '{name}' in namespace {exported_namespace} was not applied.\n  VALUE = {value}\n  LABELS = map[]"
       - name: ArgoCdAppOutOfSync
         severity: warning
         labels: {job: argocd-metrics, dest_server: "https://kubernetes.default.svc", project: default, sync_status: OutOfSync}
-        summary: An ArgoCD Application is Out Of Sync.
-        description: >-
-          The application {dest_server}/{project}/{name} is out of sync with the sync status {sync_status} for the past 15m.
+        summary: An ArgoCD Application Differs From Git.
+        description: The application {dest_server}/{project}/{name} has differed from its repository, as {sync_status}, during 15m.
         alerts:
           - {name: jellyfin}
           - {name: photos}
       - name: ArgoCdAppUnhealthy
         severity: warning
         labels: {job: argocd-metrics, dest_server: "https://kubernetes.default.svc", project: default, name: jellyfin, health_status: Degraded}
-        summary: An ArgoCD Application is Unhealthy.
-        description: >-
-          The application {dest_server}/{project}/{name} is unhealthy with the health status {health_status} for the past 15m.
+        summary: An ArgoCD Application Works Badly.
+        description: The application {dest_server}/{project}/{name} has reported its own condition as {health_status} during 15m.
       - name: ArgocdServiceNotSynced
         severity: warning
         labels: {job: argocd-metrics, instance: "10.1.2.50:8082", namespace: argocd, pod: argocd-application-controller-0, project: default, name: jellyfin}
         value: '1'
-        summary: ArgoCD service not synced (instance {instance})
-        description: "Service {name} run by argo is currently not in sync.\n  VALUE = {value}\n  LABELS = map[name:jellyfin]"
+        summary: ArgoCD workload behind Git (instance {instance})
+        description: "Service {name} under argo differs from its repository.\n  VALUE = {value}\n  LABELS = map[name:jellyfin]"
       - name: SealedSecretsUnsealErrorHigh
         severity: warning
         labels: {namespace: kube-system, reason: unseal}
-        summary: Sealed Secrets Unseal Error High
-        description: High number of errors during unsealing Sealed Secrets in {namespace} namespace.
+        summary: Sealed Secrets Often Not Opened
+        description: Many attempts to open Sealed Secrets in {namespace} namespace went wrong.
 
   - name: Storage and backups (Velero, MinIO, Longhorn, OpenEBS, ZFS, S.M.A.R.T.)
     alerts:
       - name: VeleroBackupFailures
         severity: warning
         value: 100%
-        message: Velero backup {schedule} has {value} failed backups.
+        message: Velero plan {schedule} has lost {value} of its runs.
         alerts:
           - {schedule: daily-media}
           - {schedule: daily-db}
       - name: VeleroUnsuccessfulBackup
         severity: warning
         labels: {job: velero, instance: "10.1.2.60:8085", namespace: velero, pod: velero-5d8c-2kq, schedule: daily-media}
-        summary: Velero backup for schedule {schedule} was unsuccessful.
-        description: Velero backup was not successful for {schedule}.
+        summary: Velero run of the plan {schedule} made no copy.
+        description: Velero made no copy for {schedule}.
       - name: MinioClusterDiskOffline
         severity: critical
         labels: {job: minio, instance: "10.1.2.70:9000", namespace: minio, pod: minio-0, server: "minio-0:9000"}
         value: '1'
-        summary: Minio cluster disk offline (instance {instance})
-        description: "Minio cluster disk is offline\n  VALUE = {value}\n  LABELS = map[server:minio-0:9000]"
+        summary: Minio drive missing (instance {instance})
+        description: "Minio is missing a drive\n  VALUE = {value}\n  LABELS = map[server:minio-0:9000]"
       - name: LonghornVolumeStatusWarning
         severity: warning
         labels: {job: longhorn-backend, instance: "10.1.2.80:9500", namespace: longhorn-system, pod: longhorn-manager-9fj2k, container: longhorn-manager, issue: 'Longhorn volume is Degraded.'}
-        summary: Longhorn volume {volume} is Degraded
-        description: Longhorn volume {volume} on {node} is Degraded for more than 5 minutes.
+        summary: Longhorn volume {volume} is short of a copy
+        description: Longhorn volume {volume} on {node} has lacked a copy during 5 minutes.
         alerts:
           - {volume: pvc-1b7f2d40, node: pi-1, pvc: jellyfin-config, pvc_namespace: media}
           - {volume: pvc-90ac1177, node: pi-2, pvc: data-postgres-0, pvc_namespace: db}
@@ -731,33 +691,33 @@ sets:
         severity: warning
         labels: {job: longhorn-backend, instance: "10.1.2.80:9500", namespace: longhorn-system, pod: longhorn-manager-9fj2k, volume: pvc-1b7f2d40, node: pi-1, pvc: jellyfin-config, pvc_namespace: media}
         value: '91.20943'
-        summary: The actual used space of Longhorn volume is over 90% of the capacity.
-        description: The actual space used by Longhorn volume {volume} on {node} is at {value}% capacity for more than 5 minutes.
+        summary: The data and snapshots of a Longhorn volume take over 90% of its size.
+        description: The data and snapshots of Longhorn volume {volume} on {node} have taken {value}% of its size during 5 minutes.
       - name: OpenebsUsedPoolCapacity
         severity: warning
         labels: {job: openebs, instance: "10.1.2.90:9500", namespace: openebs, pod: cstor-pool-7d4f-x9k, pool: cstor-disk-pool}
         value: '84.1'
-        summary: OpenEBS used pool capacity (instance {instance})
-        description: "OpenEBS Pool use more than 80% of his capacity\n  VALUE = {value}\n  LABELS = map[pool:cstor-disk-pool]"
+        summary: OpenEBS storage nearly full (instance {instance})
+        description: "OpenEBS storage filled to over 80%\n  VALUE = {value}\n  LABELS = map[pool:cstor-disk-pool]"
       - name: ZfsPoolOutOfSpace
         severity: warning
         labels: {job: zfs, instance: "odin:9134", pool: tank}
         value: '8.9'
-        summary: ZFS pool out of space (instance {instance})
-        description: "ZFS pool {pool} is almost full (< 10% left).\n  VALUE = {value}\n  LABELS = map[pool:tank]"
+        summary: ZFS storage scarce (instance {instance})
+        description: "ZFS pool {pool} is nearly used up (< 10% unused).\n  VALUE = {value}\n  LABELS = map[pool:tank]"
       - name: ZfsOfflinePool
         severity: critical
         from: *alone
         labels: {zpool: tank, state: degraded}
         value: '1'
-        summary: ZFS offline pool (instance {instance})
-        description: "A ZFS zpool is in a unexpected state: {state}.\n  VALUE = {value}\n  LABELS = map[zpool:tank]"
+        summary: ZFS storage not healthy (instance {instance})
+        description: "A ZFS zpool has left the state online: {state}.\n  VALUE = {value}\n  LABELS = map[zpool:tank]"
       - name: SmartStatus
         severity: critical
         labels: {job: smartctl, instance: "odin:9633"}
         value: '0'
-        summary: SMART status (instance {instance})
-        description: "Device has a SMART status failure on {instance} drive {device}\n  VALUE = {value}\n  LABELS = map[device:sda]"
+        summary: SMART verdict (instance {instance})
+        description: "Device gives itself a bad SMART verdict on {instance} drive {device}\n  VALUE = {value}\n  LABELS = map[device:sda]"
         alerts:
           - {device: sda}
           - {device: sdc}
@@ -765,8 +725,8 @@ sets:
         severity: warning
         labels: {job: smartctl, instance: "odin:9633", device: nvme0}
         value: '63'
-        summary: SMART device temperature warning (instance {instance})
-        description: "Device temperature warning on {instance} drive {device} over 60°C\n  VALUE = {value}\n  LABELS = map[device:nvme0]"
+        summary: SMART heat (instance {instance})
+        description: "Device heat on {instance} drive {device} above 60°C\n  VALUE = {value}\n  LABELS = map[device:nvme0]"
 
   - name: Databases and the rest
     alerts:
@@ -774,20 +734,20 @@ sets:
         severity: critical
         labels: {job: postgres-exporter, instance: "10.1.2.100:9187", namespace: db, pod: postgres-exporter-5c9d-x8w, service: postgres-exporter, server: "postgres:5432"}
         value: '0'
-        summary: Postgresql down (instance {instance})
-        description: "Postgresql instance is down\n  VALUE = {value}\n  LABELS = map[server:postgres:5432]"
+        summary: Postgresql silent (instance {instance})
+        description: "Postgresql server takes no connection\n  VALUE = {value}\n  LABELS = map[server:postgres:5432]"
       - name: RedisDown
         severity: critical
         labels: {job: redis, instance: "odin:9121"}
         value: '0'
-        summary: Redis down (instance {instance})
-        description: "Redis instance is down\n  VALUE = {value}\n  LABELS = map[instance:odin:9121]"
+        summary: Redis silent (instance {instance})
+        description: "Redis server takes no connection\n  VALUE = {value}\n  LABELS = map[instance:odin:9121]"
       - name: LokiRequestErrors
         severity: critical
         labels: {job: monitoring/loki, route: loki_api_v1_push, cluster: home}
         value: '14.71'
-        summary: Loki request error rate is high.
-        description: '{cluster} {job} {route} is experiencing {value}% errors.'
+        summary: Loki refuses many requests.
+        description: '{cluster} {job} {route} refuses {value}% of them.'
 
   - name: Grafana-managed alerts
     alerts:
@@ -801,7 +761,7 @@ sets:
         labels: {rulename: Backup age, datasource_uid: P1809F7CD0C75ACF3, ref_id: A, grafana_folder: Home}
       - name: DatasourceError
         labels: {rulename: Backup age, datasource_uid: P1809F7CD0C75ACF3, ref_id: A, grafana_folder: Home}
-        description: 'failed to build query A: data source not found'
+        description: 'query A cannot be made: its data source is missing'
       - name: HighTemperature
         severity: warning
         labels: {grafana_folder: Home}
@@ -815,9 +775,9 @@ sets:
       - name: KubePodNotReady
         severity: warning
         labels: {namespace: media, pod: jellyfin-0}
-        summary: Pod has been in a non-ready state for more than 15 minutes.
-        description: Pod {namespace}/{pod} has been in a non-ready state for longer than 15 minutes on cluster .
+        summary: Pod has taken no traffic for over 15 minutes.
+        description: Pod {namespace}/{pod} has not passed its readiness check in the past 15 minutes on cluster .
         alerts:
           - {}
-          - {alertname: KubeStatefulSetReplicasMismatch, pod: "", statefulset: jellyfin, summary: StatefulSet has not matched the expected number of replicas., description: ""}
-          - {alertname: KubePersistentVolumeFillingUp, severity: critical, pod: "", persistentvolumeclaim: jellyfin-config, value: 1.9%, summary: PersistentVolume is filling up., description: 'The PersistentVolume claimed by {persistentvolumeclaim} in Namespace {namespace}  is only {value} free.'}
+          - {alertname: KubeStatefulSetReplicasMismatch, pod: "", statefulset: jellyfin, summary: StatefulSet has more or fewer pods than it asks for., description: ""}
+          - {alertname: KubePersistentVolumeFillingUp, severity: critical, pod: "", persistentvolumeclaim: jellyfin-config, value: 1.9%, summary: PersistentVolume is short of space., description: 'The PersistentVolume of {persistentvolumeclaim} in Namespace {namespace}  is down to {value} of its space.'}
