@@ -5,7 +5,6 @@
 //! [`worker`] sends it through the transport of its target ([`targets`]), and the outcome comes back as an event. [`serve`]
 //! puts the parts together, [`verbs`] is the command line.
 
-pub mod alertmanagers;
 pub mod api;
 pub mod clock;
 pub mod config;
@@ -16,11 +15,17 @@ pub mod journal;
 pub mod journal_rows;
 pub mod ledger;
 pub mod metrics;
+mod names;
 pub mod pages;
 pub mod replay;
 pub mod secrets;
 pub mod serve;
 pub mod shared;
 pub mod targets;
+mod terminal;
+pub mod time;
 pub mod verbs;
 pub mod worker;
+
+/// The released path of [`api::alertmanager`].
+pub use api::alertmanager as alertmanagers;

@@ -1,7 +1,8 @@
 //! Renders notifications, and the groups that fire for the status page.
 //!
 //! `content` collects the content as plain text, `line` makes the first line, which a phone shows. `discord` and `mail` make
-//! the messages, within the limits of each; a push notification is a title and plain text. All text is escaped by `escape`.
+//! the messages, within the limits of each; `push` makes a title and plain text, for every other kind of target.
+//! `escape` escapes text for Discord, and the template `mail.html` for a mail.
 
 mod consequences;
 mod content;
@@ -13,15 +14,17 @@ mod line;
 mod links;
 mod mail;
 mod message;
+mod push;
 mod unknown;
 
 use std::cmp::Reverse;
 
+use crate::describe;
+use crate::describe::causes::Causes;
 use crate::event::Suppression;
 use crate::names::{AlertRef, GroupId};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
-use crate::state::causes::Causes;
 use crate::state::{Group, State};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
@@ -59,9 +62,10 @@ impl Draft {
     pub fn mail(&self) -> MailMessage {
         mail::render(&self.content, &self.notification)
     }
+
     /// Renders the push notification.
     pub fn push(&self) -> PushMessage {
-        render(&self.content, &self.notification)
+        push::render(&self.content, &self.notification)
     }
 }
 
@@ -77,7 +81,7 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
         },
     };
     consequences::add(&mut content, state, notification);
-    unknown::add_causes(&mut content, state, notification);
+    consequences::add_causes(&mut content, state, notification);
     let note = "possibly repeated: an earlier try may have arrived".to_owned();
     Content { zone: policy.zone.clone(), note: notification.possibly_repeated.then_some(note), ..content }
 }
@@ -125,7 +129,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
     let causes = Causes::new(state);
     let mut groups: Vec<FiringGroup> = open
         .map(|(id, group)| {
-            let alert = content::main_alert(group);
+            let alert = describe::main_alert(group);
             FiringGroup {
                 id: id.clone(),
                 severity: group.severity(),
@@ -137,7 +141,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 episode: group.episode,
                 acknowledged: group.is_acknowledged(),
                 suppression: group.suppression,
-                host: group.host(),
+                host: describe::group_host(group),
                 shared_labels: shared_labels(group),
                 unknown_since: group.unknown_since(),
                 unknown_alerts: group.unknown().count(),
@@ -171,47 +175,4 @@ fn shared_labels(group: &Group) -> Labels {
     let is_shared = |name: &str, value: &str| group.firing().all(|alert| alert.labels.get(name) == Some(value));
     let shared = first.labels.iter().filter(|(name, value)| is_shared(name, value));
     shared.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
-}
-
-/// The longest text, in bytes. An ntfy server takes 4,096 by default.
-const MAX_TEXT: usize = 3500;
-
-/// Renders the push notification. What to do comes first, because a phone shows only the first lines.
-fn render(content: &Content, notification: &Notification) -> PushMessage {
-    let action = content.action.as_ref().map(|action| format!("Do: {action}"));
-    let mut parts: Vec<String> = content.note.iter().cloned().chain(action).collect();
-    parts.extend(content.description.clone());
-    parts.extend(content.omissions.iter().cloned());
-    let used: usize = parts.iter().map(|part| part.len() + 2).sum();
-    parts.extend(alerts(content, MAX_TEXT.saturating_sub(used)));
-    if parts.is_empty() {
-        parts.push(content.footer.clone());
-    }
-    let mut text = parts.join("\n\n");
-    text.truncate(text.floor_char_boundary(MAX_TEXT));
-    let link = |link: &links::Link| Link { label: link.label.clone(), url: link.url.clone() };
-    PushMessage {
-        title: content.line.clone(),
-        text,
-        links: content.links.iter().map(link).collect(),
-        importance: if discord::is_silent(content, notification) {
-            Importance::Low
-        } else {
-            mail::importance(notification, content)
-        },
-    }
-}
-
-/// The lines of the alerts that fit into `room` bytes, and how many are left out.
-fn alerts(content: &Content, room: usize) -> Option<String> {
-    let mut left = room.saturating_sub(40);
-    let fits = |line: &&str| {
-        let fits = line.len() < left;
-        left = left.saturating_sub(line.len() + 1);
-        fits
-    };
-    let mut lines: Vec<String> = content.alerts.lines().take_while(fits).map(str::to_owned).collect();
-    let left_out = content.alerts.len() - lines.len();
-    lines.extend((left_out > 0).then(|| format!("… and {left_out} more")));
-    (!lines.is_empty()).then(|| lines.join("\n"))
 }

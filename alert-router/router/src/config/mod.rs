@@ -17,13 +17,16 @@ use std::time::Duration;
 use gjallarhorn_client::{Method, Request};
 use gjallarhorn_engine::{Bounds, Matcher, MatcherError, Policy, Reminders, Route, Target, TargetName, Zone};
 
-use crate::targets::mail::smtp::is_this_machine;
+pub use crate::names::is_name;
+use crate::names::is_this_machine;
 use crate::targets::preview::NAME as PREVIEW;
 
 pub use access::Access;
 pub use heartbeat::Heartbeat;
 pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
-pub use sections::{BasicAuth, Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, Timing};
+pub use sections::{
+    BasicAuth, Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, TargetFlags, Timing,
+};
 
 /// One mistake, as a whole sentence that ends with the offending text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -41,7 +44,7 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
     let known: BTreeSet<&str> = target_names(config).collect();
     route(&config.routes, "routes", &known, &mut wrong);
     if !config.routes.conditions.is_empty() {
-        say(&mut wrong, "routes: the root must match everything, so `match` cannot stand there");
+        say(&mut wrong, "routes: the root must match everything, so it cannot have `match`");
     }
     for (index, rule) in config.inhibit_rules.iter().flatten().enumerate() {
         for (key, text) in rule.matchers() {
@@ -106,22 +109,15 @@ fn names(config: &Config, wrong: &mut Vec<Complaint>) {
     let mut seen = BTreeSet::new();
     for name in target_names(config) {
         if !is_name(name) {
-            say(wrong, format!("a target's name may hold letters, digits, `-` and `_`, at most 64: {name}"));
+            say(wrong, format!("a target's name may contain letters, digits, `-` and `_`, at most 64: {name}"));
         }
         if !seen.insert(name) {
             say(wrong, format!("two targets have the same name: {name}"));
         }
     }
     for name in config.senders.keys().filter(|name| !is_name(name)) {
-        say(wrong, format!("a sender's name may hold letters, digits, `-` and `_`, at most 64: {name}"));
+        say(wrong, format!("a sender's name may contain letters, digits, `-` and `_`, at most 64: {name}"));
     }
-}
-
-/// Whether a text may be the name of a target or a sender, which appears in paths, metrics and pages.
-#[must_use]
-pub fn is_name(name: &str) -> bool {
-    let allowed = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
-    (1..=64).contains(&name.len()) && name.bytes().all(allowed)
 }
 
 fn route(node: &RouteNode, place: &str, known: &BTreeSet<&str>, wrong: &mut Vec<Complaint>) {

@@ -18,13 +18,15 @@ use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, WebConfig, h
 use subtle::ConstantTimeEq as _;
 
 use super::signed::Key;
-use super::{field, login, redirect};
+use super::{field, redirect};
 use crate::config::Config;
 use crate::endpoint::auth::Authentication;
 use crate::endpoint::unauthorized;
+use crate::names::is_this_machine;
 use crate::shared::Shared;
-use crate::targets::mail::smtp::is_this_machine;
 
+/// Where a browser logs in.
+pub(super) const LOGIN_PATH: &str = "/login";
 const COOKIE: &str = "gjallarhorn_login";
 /// How long a login lasts: the most that Chromium allows a cookie.
 const LOGIN: Duration = Duration::from_secs(400 * 86_400);
@@ -74,7 +76,7 @@ impl Access {
         if self.is_logged_in(head) {
             return Ok(());
         }
-        Err(redirect(&format!("{}{}", login::PATH, head.uri.path_and_query().map_or("/", |path| path.as_str()))))
+        Err(redirect(&format!("{}{}", LOGIN_PATH, head.uri.path_and_query().map_or("/", |path| path.as_str()))))
     }
 
     /// Whether a browser has logged in, or need not.
@@ -92,20 +94,16 @@ impl Access {
         format!("{COOKIE}={value}; Path={prefix}/; Max-Age={seconds}; HttpOnly; SameSite=Lax{secure}").try_into().ok()
     }
 
-    /// A form with one button. Its hidden field keeps the pages of other sites from pressing it: over plain HTTP, browsers do not say
+    /// The hidden field of a form. It keeps the pages of other sites from pressing the button: over plain HTTP, browsers do not say
     /// where a request comes from.
-    #[must_use]
-    pub fn button(&self, label: &str) -> String {
-        let ticket = self.ticket("form", FORM);
-        format!(
-            "<form method=\"post\"><input type=\"hidden\" name=\"form\" value=\"{ticket}\"><button>{label}</button></form>"
-        )
+    pub(super) fn form_ticket(&self) -> String {
+        self.ticket("form", FORM)
     }
 
-    /// Whether a person who may do so has pressed a [`Access::button`].
+    /// Whether a person who may do so has pressed the button of one of our forms.
     #[must_use]
     pub fn is_pressed(&self, request: &Request) -> bool {
-        self.is_logged_in(&request.head) && field(request, "form").is_some_and(|ticket| self.is_valid("form", ticket))
+        self.is_logged_in(&request.head) && field(request, "form").is_some_and(|ticket| self.is_valid("form", &ticket))
     }
 
     /// `SECONDS.SIGNATURE`, valid for one purpose.

@@ -1,10 +1,11 @@
 //! The runbooks of the alert rules. They are in the program, so that the button in a message also works without the internet.
 
+use askama::Template;
 use gjallarhorn_service::http::{Answer, Route};
 use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 
-use super::{answer, back_to_wall, escape, frame};
+use super::{answer, back_to_wall, frame};
 
 const PATH: &str = "/runbooks";
 /// A display on the wall shows alerts again after five minutes.
@@ -36,20 +37,29 @@ pub fn path(name: &str) -> Option<String> {
     RUNBOOKS.get_file(format!("{name}.md")).map(|_| format!("{PATH}/{name}"))
 }
 
+#[derive(Template)]
+#[template(path = "pages/runbooks.html")]
+struct List<'a> {
+    names: Vec<&'a str>,
+}
+
+/// A runbook, as the HTML that was made of our own Markdown.
+#[derive(Template)]
+#[template(source = "<article>{{ self.0|safe }}</article>", ext = "html")]
+struct Article(String);
+
 fn list() -> Answer {
     let mut names: Vec<&str> = RUNBOOKS.files().filter_map(|file| file.path().file_stem()?.to_str()).collect();
     names.sort_unstable();
-    let items: String = names.iter().map(|name| format!("<li><a href=\"{PATH}/{name}\">{name}</a></li>")).collect();
-    answer(frame("Runbooks", PATH, None, &format!("<h1>Runbooks</h1><ul>{items}</ul>")))
+    answer(frame("Runbooks", PATH, None, &List { names }.to_string()))
 }
 
 fn runbook(name: &str, refresh: Option<&str>) -> Answer {
     let file = RUNBOOKS.get_file(format!("{name}.md")).and_then(|file| file.contents_utf8());
     let Some(text) = file else {
-        let text = format!("no runbook {}; {PATH} lists all\n", escape(name));
-        return Answer::text(404, text);
+        return Answer::text(404, format!("no runbook {name}; {PATH} lists all\n"));
     };
-    answer(frame(name, PATH, refresh, &format!("<article>{}</article>", to_html(text, gjallarhorn_release::published))))
+    answer(frame(name, PATH, refresh, &Article(to_html(text, gjallarhorn_release::published)).to_string()))
 }
 
 /// A link to another document of the project becomes text, unless `published` has a URL for it.
@@ -63,7 +73,7 @@ fn to_html(markdown: &str, published: fn(&str) -> Option<String>) -> String {
             Some(Event::Start(Tag::Link { link_type, dest_url: url?.into(), title, id }))
         }
         Event::End(TagEnd::Link) => {
-            Some(unpublished.take().map_or(event, |file| Event::Text(format!(" ({file} in the sources)").into())))
+            Some(unpublished.take().map_or(event, |file| Event::Text(format!(" ({file} in the manual)").into())))
         }
         other => Some(other),
     });
@@ -92,7 +102,7 @@ mod tests {
     #[test]
     fn links_lead_to_the_other_runbook_or_to_the_repository() {
         let text = "[a](NodeSwapOn.md) [b](../../docs/restore.md) [c](https://openzfs.org/a.md)";
-        let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (docs/restore.md in the sources) <a href="https://openzfs.org/a.md">c</a>"#;
+        let links = r#"<a href="/runbooks/NodeSwapOn">a</a> b (docs/restore.md in the manual) <a href="https://openzfs.org/a.md">c</a>"#;
         assert_eq!(to_html(text, |_| None), format!("<p>{links}</p>\n"));
         let page = to_html(text, |path| Some(format!("https://git.example/{path}")));
         assert!(page.contains(r#" <a href="https://git.example/docs/restore.md">b</a> "#), "{page}");

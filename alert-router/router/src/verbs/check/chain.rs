@@ -8,7 +8,8 @@ use tokio::time::{Instant, sleep};
 
 use super::alertmanager::{self, Alertmanager};
 use super::finding::{Finding, Kind, Tally, are_clean, shown, time};
-use super::proof::{self, Sight};
+use super::missing::Sight;
+use super::proof;
 use super::server::{Server, address};
 use super::{missing, prometheus, rules, scrapes};
 use crate::config::Config;
@@ -45,7 +46,7 @@ impl Chain<'_> {
         let mut lacking = Vec::new();
         for url in urls {
             let topic =
-                if urls.len() > 1 { format!("alertmanager {}", shown(address(url))) } else { "alertmanager".into() };
+                if urls.len() > 1 { format!("alertmanager {}", shown(&address(url))) } else { "alertmanager".into() };
             match self.prove(url, &target_labels).await {
                 Ok((alertmanager, findings)) => {
                     lacking.extend(alertmanager.own_watchdogs().next().is_none().then_some(url.as_str()));

@@ -1,11 +1,9 @@
 //! `setup`: asks for targets, checks them, writes configuration and secrets, restarts the service and rings the phone.
 //!
-//! [`questions`] fills a [`draft`], in which every target was checked live. [`files`] writes it, [`service`] restarts the
+//! [`questions`] makes the new configuration; each kind of target asks its own. [`files`] writes it, [`service`] restarts the
 //! router, and [`alertmanager`] says what Alertmanager needs. Nothing is written before all questions are answered.
 
 mod alertmanager;
-mod dialog;
-mod draft;
 mod files;
 mod questions;
 mod servers;
@@ -23,8 +21,9 @@ use super::{FAILED, WRONG, complain, print, send_test, serve};
 use crate::config::edit::{Edited, Left, edit, without_own_sections};
 use crate::config::{self, Config};
 use crate::serve::reload::{DEFAULT_FILE, Source};
+use crate::targets::setup::Setup;
+use crate::terminal::ask_yes;
 pub use alertmanager::receiver;
-use draft::Draft;
 use files::Change;
 
 /// The first line of a new configuration file.
@@ -39,7 +38,7 @@ If it did not ring, these are the usual reasons:
   Inactive Timeout, the shortest time.
 - The phone keeps Discord silent: Do not disturb or Focus, or its battery settings.
 Try again with: sudo gjallarhorn-router send-test
-More reasons: docs/discord.md in the sources
+More reasons: docs/discord.md in the manual (/usr/share/doc/gjallarhorn-router)
 ";
 
 const LOGIN: &str = "
@@ -75,24 +74,24 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let mut draft = Draft { config: old.clone(), secrets: Vec::new(), folder };
-    questions::ask_all(&mut draft, options, flags)?;
-    if draft.config.remote_targets().next().is_none() {
+    let (mut new, mut setup) = (old.clone(), Setup { asks: !flags.yes, secrets: Vec::new(), folder });
+    questions::ask_all(&mut new, &mut setup, options, flags)?;
+    if new.remote_targets().next().is_none() {
         bail!("nothing was changed: no target for alerts was named. Discord, a mail server or ntfy is needed");
     }
-    if let Some(complaint) = config::check(&draft.config, false).first() {
+    if let Some(complaint) = config::check(&new, false).first() {
         bail!("{complaint}");
     }
     let mut changes: Vec<Change> =
-        draft.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
-    for token in draft.config.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
+        setup.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
+    for token in new.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
         if !old.endpoint.bearer_token_files.iter().any(|file| Path::new(&file.to_string()) == token) && !token.exists()
         {
             changes.push(Change::Secret(token, files::new_token()?));
         }
     }
     let text = read(path)?;
-    let edited = edit(text.as_deref().unwrap_or(HEADER), old, &draft.config);
+    let edited = edit(text.as_deref().unwrap_or(HEADER), old, &new);
     if text.as_ref() != Some(&edited.text) {
         changes.push(Change::Text(path.to_owned(), edited.text.clone()));
     }
@@ -101,14 +100,14 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
     }
     left_to_person(path, &edited)?;
     if flags.dry_run {
-        print(&alertmanager::instructions(&draft.config));
+        print(&alertmanager::instructions(&new));
         return Ok(());
     }
     ring(path, flags)?;
-    if draft.config.login == Some(true) {
+    if new.login == Some(true) {
         print(LOGIN);
     }
-    print(&alertmanager::instructions(&draft.config));
+    print(&alertmanager::instructions(&new));
     Ok(())
 }
 
@@ -153,7 +152,7 @@ fn carry_out(path: &Path, changes: &[Change], flags: &SetupOptions) -> Result<bo
         return Ok(true);
     }
     if changes.is_empty() {
-        print("All files are as they should be already.\n");
+        print("Nothing has to be changed.\n");
         return Ok(true);
     }
     if !flags.yes && !confirm(&changes, has_service)? {
@@ -174,8 +173,8 @@ fn carry_out(path: &Path, changes: &[Change], flags: &SetupOptions) -> Result<bo
 fn confirm(changes: &[&Change], has_service: bool) -> Result<bool> {
     print("\nThese files will be changed:\n");
     changes.iter().for_each(|change| print(&format!("  {}\n", change.path().display())));
-    let restart = if has_service { ", and the service restarted" } else { "" };
-    dialog::ask_yes(&format!("Change them{restart}?"), true)
+    let restart = if has_service { " and restart the service" } else { "" };
+    ask_yes(&format!("Change them{restart}?"), true)
 }
 
 /// Says what only a person can change in the file.
@@ -205,7 +204,7 @@ fn ring(path: &Path, flags: &SetupOptions) -> Result<()> {
     if failed > 0 {
         bail!("{failed} test messages were not delivered");
     }
-    if flags.yes || !dialog::ask_yes("Did your phone ring?", true)? {
+    if flags.yes || !ask_yes("Did your phone ring?", true)? {
         print(DID_NOT_RING);
     }
     Ok(())
