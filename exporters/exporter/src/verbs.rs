@@ -18,7 +18,7 @@ mod setup;
 use std::io::{self, Write as _};
 use std::process::ExitCode;
 
-use gjallarhorn_service::{child, log, state};
+use gjallarhorn_service::{log, state};
 
 use crate::cli::{Cli, Verb};
 use crate::paths::Paths;
@@ -40,7 +40,7 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         state::set_read_only();
     }
     if !matches!(verb, Verb::Serve) {
-        child::set_beside_service();
+        gjallarhorn_service::child::set_beside_service();
     }
     let outcome = match verb {
         Verb::Serve => serve::run(&options, paths),
