@@ -2,10 +2,10 @@
 # lint.sh: check Rust, its dependencies, Python, shell, workflows and units; any finding fails.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-scripts/setup.sh conda build lint
+scripts/setup.sh conda build lint fuzz
 tool() { tests/rig/peers/conda.sh "$@"; }
 cargo fmt --all --check
-cargo clippy --locked --workspace --all-targets -- -D warnings
+cargo clippy --locked --workspace --all-targets --features gjallarhorn-fuzz/libfuzzer -- -D warnings
 tool cargo-deny --locked check licenses sources bans
 tool ruff check
 tool ruff format --check

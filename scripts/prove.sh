@@ -167,6 +167,7 @@ step 'the pools on OpenZFS 2.1' tests 'test(/^guest::/) - test(/^guest::install:
 step 'a disk that goes and comes back 20 times' tests 'test(/^guest::a_returned_disk/)' GJALLARHORN_DISK_RETURNS=20
 step 'properties, 20,000 cases each' properties
 step 'fuzz targets' scripts/fuzz.sh "$fuzz"
+step 'the parsers and the engine on arm64' scripts/arm64.sh
 step 'states of OpenZFS 2.3 recorded anew' states trixie
 step 'states of OpenZFS 2.1 recorded anew' states bookworm
 step "every state of a cluster, this machine's dqlite" clusters host

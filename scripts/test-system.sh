@@ -5,7 +5,7 @@
 export CARGO_TERM_COLOR=never
 # Backtraces would hide the error messages in a long log.
 export RUST_BACKTRACE=0
-scripts/setup.sh root conda build peers restic guest pi dqlite arm64 fuzz
+scripts/setup.sh root conda build peers restic guest pi dqlite arm64
 rm -rf .state/test
 mkdir -p .state/test
 
@@ -53,21 +53,13 @@ images() {
   step cluster tests/rig/dqlite/build.sh
 }
 
-# Mostly compilers, which use the time that the suite waits for its guests.
-compiled() {
-  step fuzz nice -n 19 scripts/fuzz.sh 3
-  step arm64 nice -n 19 scripts/arm64.sh
-}
-
 beside images
 step peers peers
 step rules rules
 step build cargo build --locked --workspace
 step charts charts
 joined images
-beside compiled
 step tests ignored_tests system
-joined compiled
 
 say "" "Time per step:"
 cat .state/test/results >&2
