@@ -96,7 +96,7 @@ const EXHAUSTED: &str = "ZfsRedundancyExhausted";
 /// Prints the disks as root finds them, as the chart's pod does, and as a recording has them.
 const THREE_WAYS: &str = "
 cd /tmp; disks() { grep '^zfs_disk_'; }
-once='gjallarhorn-exporter once --role zfs --state-dir'
+once='gjallarhorn-exporter once --role zfs --config /etc/gjallarhorn/exporter.yaml --state-dir'
 $once $(mktemp -d) | disks >own
 as_pod $once /tmp/pod --root /host | disks | diff own -
 gjallarhorn-exporter record report.tar.gz >/dev/null
@@ -150,7 +150,8 @@ fn a_wider_mirror_is_no_fault(guest: &Guest, watch: &Watch) -> Result<()> {
     )?;
     let query = "zfs_vdev_redundancy_remaining{pool='one',vdev='mirror-0'} == 0";
     until("the resilver", TIMEOUT, || watch.prometheus.value(query).ok().flatten())?;
-    let alerts = "gjallarhorn:alert:state{pool='one',alert_state='fault'}";
+    // The test holds the resilver, so ZfsResilverStalled has begun to count its three hours.
+    let alerts = "gjallarhorn:alert:state{pool='one',alert_state='fault',alertname!='ZfsResilverStalled'}";
     never("an alert", FLAPPING, || watch.prometheus.value(alerts).ok().flatten())?;
     steps(guest, "replaced one").map(drop)
 }
