@@ -3,7 +3,7 @@
 
     benches/zfs_datasets.py [--exporter FILE] [--steady 600]
 
-Guest, clock and rounds are those of benches/zfs_guest.py. The result is written to benches/results/zfs-datasets.md and printed.
+Guest, clock and rounds are those of benches/zfs_guest.py. The result is written to docs/performance.md and printed.
 """
 
 import argparse
@@ -15,9 +15,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 
 import together
+from lib.results import publish
 from zfs_guest import CLOCKS, HERE, NODE_EXPORTER, arguments, commit, inside, put_programs, rig, table
 
-RESULT = HERE / "results" / "zfs-datasets.md"
 DISKS, FEW, MANY, SNAPSHOTS = 24, 500, 5000, 10
 Figures = dict[str, float]
 CONFIGS = {
@@ -56,22 +56,20 @@ def main() -> None:
         listings.append(listing(machine))
     memory = [{"unmounted": one, "mounted": other} for one, other in zip(unmounted, mounted, strict=True)]
     lines = [
-        "# Many disks and datasets\n",
         f"{datetime.date.today()}, commit {commit()}, in a guest with OpenZFS {version} and {DISKS} disks in four raidz2.",
         CLOCKS.get(options.accel, "Times are those of a guest: only the ratios are the result."),
         f"Medians of {options.rounds} rounds of {options.scrapes} scrapes; the whole process over {options.steady} s, children included.",
         "node_exporter runs only its zfs collector, which has the I/O of mounted datasets, and nothing about their space or about disks.",
-        f"\n## {DISKS} disks with their latency, one dataset\n",
+        f"\n### {DISKS} disks with their latency, one dataset\n",
         *table(ROWS, *disks),
-        f"\n## {FEW} mounted datasets with {FEW * SNAPSHOTS:,} snapshots\n",
+        f"\n### {FEW} mounted datasets with {FEW * SNAPSHOTS:,} snapshots\n",
         *table(ROWS, *few),
         "\nIdle RSS of the roles zfs, pi and node, and of node_exporter with zfs, hwmon, thermal_zone and cpufreq:\n",
         *table(MEMORY, *memory),
-        "\n## One listing, with series for every dataset\n",
+        "\n### One listing, with series for every dataset\n",
         *growth(*listings),
     ]
-    RESULT.write_text("\n".join(lines) + "\n")
-    print(RESULT.read_text())
+    publish("datasets", "\n".join(lines) + "\n")
 
 
 def more(parser: argparse.ArgumentParser) -> None:
@@ -117,7 +115,6 @@ def beside(machine: str, options: argparse.Namespace) -> tuple[Figures, Figures]
     }
     plan = {"rounds": options.rounds, "scrapes": options.scrapes, "steady_seconds": options.steady, "traced": 3, "programs": programs}
     taken = together.ask(machine, plan)
-    print(taken, file=sys.stderr)
     for side, without in (taken["default"], taken["without"]), (taken["peer"], taken["peer"]):
         side["series_us"] = round(side["all_gzip_us"] / side["series"], 1)
         side["without_ms"], side["forks"] = without["steady_ms"], side["calls"]["forks"]
@@ -126,7 +123,6 @@ def beside(machine: str, options: argparse.Namespace) -> tuple[Figures, Figures]
 
 def three_roles(machine: str, options: argparse.Namespace) -> tuple[float, float]:
     taken = together.ask(machine, together.memory_plan(options, ["zfs", "pi", "node"]) | {"traced": 1})
-    print(taken, file=sys.stderr)
     return taken["ours"]["idle_kib"], taken["node_exporter"]["idle_kib"]
 
 

@@ -81,7 +81,7 @@ def rig(*words) -> str:
 
 
 def inside(machine: str, *command: str) -> str:
-    return rig("exec", "--timeout", "1500", machine, "--", *command)
+    return rig("exec", "--timeout", "3600", machine, "--", *command)
 
 
 def put_programs(machine: str, exporter: Path) -> None:

@@ -19,7 +19,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from procs import cpu_ns, family, get, status, wait_until_ready
+from procs import cpu_ns, family, get, status, wait_until_ready  # type: ignore[import-not-found]  # beside it in the guest
 
 PORT = 9140
 FILE_SYSTEM = 2  # LZC_DATSET_TYPE_ZFS
@@ -29,7 +29,7 @@ LISTED = re.compile(rb'^gjallarhorn_source_last_success_timestamp_seconds\{role=
 def create(numbers: range) -> None:
     library = ctypes.CDLL("libzfs_core.so.3")
     library.libzfs_core_init()
-    with ThreadPoolExecutor(50) as threads:
+    with ThreadPoolExecutor(250) as threads:
         errors = set(threads.map(lambda number: library.lzc_create(f"tank/d{number}".encode(), FILE_SYSTEM, None, None, 0), numbers))
     if errors != {0}:
         sys.exit(f"lzc_create: {errors}")
