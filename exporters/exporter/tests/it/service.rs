@@ -34,7 +34,8 @@ fn commands_read_the_pools_beside_a_service_with_the_same_state_folder() {
     let arguments = ["--role", "zfs", "--root", root, "--state-dir", state.path().to_str().unwrap()];
     let service = Service::start(&arguments);
     service.ready();
-    for (command, expected) in [("explain", "can lose 2"), ("once", "zfs_pool_size_bytes{"), ("explain", "can lose 2")] {
+    for (command, expected) in [("explain", "can lose 2"), ("once", "zfs_pool_size_bytes{"), ("explain", "can lose 2")]
+    {
         let ran = run(&[&[command][..], &arguments].concat());
         assert!(ran.out.contains(expected) && !ran.out.contains("is still stuck"), "{command}: {}", ran.out);
     }
