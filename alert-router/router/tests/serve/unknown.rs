@@ -6,6 +6,7 @@ use super::guards::{between, form, log_in};
 use super::*;
 
 /// Sends a critical alert about a pool of odin, with the evidence of the shipped rules. Each one is newer than the one before.
+#[expect(clippy::disallowed_methods, reason = "the router uses the same clock")]
 fn send(router: &Router, name: &str, pool: &str, state: &str) {
     static SENT: std::sync::atomic::AtomicI64 = std::sync::atomic::AtomicI64::new(0);
     let now = jiff::Timestamp::now().as_second() + SENT.fetch_add(1, std::sync::atomic::Ordering::Relaxed);

@@ -99,6 +99,7 @@ impl Alertmanagers {
     ///
     /// # Errors
     /// None accepts the silence.
+    #[expect(clippy::disallowed_methods, reason = "Alertmanager compares the time with its own clock")]
     pub async fn silence(&self, labels: &Labels, until: Timestamp) -> Result<String> {
         let matcher = |(name, value)| json!({"name": name, "value": value, "isRegex": false, "isEqual": true});
         let silence = json!({
