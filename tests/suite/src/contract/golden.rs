@@ -1,4 +1,4 @@
-//! Files in which a test records what real programs did, such as `docs/troubles.md`. They need root and take long, so
+//! Files in which a test records what real programs did, such as `docs/kubernetes-permissions.md`. They need root, so
 //! `cargo xtask generate` does not write them.
 
 use std::path::Path;
