@@ -5,6 +5,7 @@
 //! [`worker`] sends it through the transport of its target ([`targets`]), and the outcome comes back as an event. [`serve`]
 //! puts the parts together, [`verbs`] is the command line.
 
+pub mod alerts;
 pub mod api;
 pub mod clock;
 pub mod config;
