@@ -7,17 +7,21 @@
 
 pub mod alerts;
 pub mod api;
+pub mod arrivals;
+pub mod auth;
 pub mod clock;
 pub mod config;
 pub mod endpoint;
 pub mod event_loop;
 pub mod families;
+mod frame;
 pub mod journal;
 pub mod journal_rows;
 pub mod ledger;
 pub mod metrics;
 mod names;
 pub mod pages;
+pub mod previews;
 pub mod replay;
 pub mod secrets;
 pub mod serve;

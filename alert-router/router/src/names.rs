@@ -2,6 +2,11 @@
 
 use std::net::IpAddr;
 
+/// The sender of a webhook whose path names none.
+pub const DEFAULT_SENDER: &str = "alertmanager";
+/// The name of the target that is the router's own page.
+pub(crate) const PREVIEW: &str = "preview";
+
 /// The longest name of a host.
 const MAX_NAME: usize = 253;
 

@@ -2,15 +2,15 @@
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use gjallarhorn_engine::{Draft, Engine, Next, Notification, SenderStatus, TargetName};
+use gjallarhorn_engine::{Draft, Engine, Next, Notification, SenderStatus, TargetName, TargetStatus};
 use tokio::sync::watch;
 use tokio::time::Instant;
 
+use crate::arrivals::{Arrivals, Report};
 use crate::clock::Clock;
-use crate::endpoint::arrivals::{Arrivals, Report};
 use crate::metrics::Metrics;
 use crate::names::is_name;
-use crate::targets::preview::messages::Messages;
+use crate::previews::Messages;
 
 /// Shared by the webhook endpoint, the workers, the pages and the event loop. Only the event loop changes the engine.
 #[derive(Debug)]
@@ -86,6 +86,13 @@ impl Shared {
         let engine = self.engine();
         let senders = engine.senders().filter(|(name, _)| is_name(name) && *name != "gjallarhorn-router");
         senders.map(|(name, status)| (name.to_owned(), status)).collect()
+    }
+
+    /// Every target and how it is doing, by name.
+    #[must_use]
+    pub fn targets(&self) -> Vec<(TargetName, TargetStatus)> {
+        let (engine, now) = (self.engine(), self.clock.now());
+        engine.policy().targets.keys().filter_map(|name| Some((name.clone(), engine.status(name, now)?))).collect()
     }
 
     /// The engine. It is used even if another thread panicked while holding it, because events are applied as a whole and

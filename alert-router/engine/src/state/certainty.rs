@@ -5,7 +5,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{Group, TrackedAlert};
 use crate::time::Timestamp;
 
 /// What is known about an alert besides its status. Most alerts of other rule sets have none.
@@ -71,65 +70,5 @@ impl Ending {
             Self::Removed => "removed",
             Self::NoLongerReported => "no longer reported",
         }
-    }
-}
-
-impl TrackedAlert {
-    pub(crate) fn certainty_mut(&mut self) -> &mut Certainty {
-        self.certainty.get_or_insert_default()
-    }
-
-    /// The id in its evidence.
-    pub(crate) fn evidence_id(&self) -> Option<&str> {
-        self.certainty.as_ref()?.id.as_deref()
-    }
-
-    /// The time of its own newest evidence.
-    pub(crate) fn evaluated(&self) -> Timestamp {
-        self.certainty.as_ref().map(|certainty| certainty.evaluated).unwrap_or_default()
-    }
-
-    /// The time of the newest evidence about it, its own or that of a Watchdog alert.
-    pub(crate) fn newest_evidence(&self) -> Timestamp {
-        self.certainty.as_ref().map(|certainty| certainty.evaluated.max(certainty.reported)).unwrap_or_default()
-    }
-
-    /// The `startsAt` that the sender's webhooks have now.
-    pub(crate) fn senders_start(&self) -> Timestamp {
-        self.certainty.as_ref().and_then(|certainty| certainty.restarted_at).unwrap_or(self.key.starts_at)
-    }
-
-    pub(crate) fn doubt(&self) -> Option<Doubt> {
-        self.certainty.as_ref()?.doubt.filter(|_| self.firing)
-    }
-
-    pub(crate) fn is_lost(&self) -> bool {
-        self.doubt().is_some_and(|doubt| doubt.reason == Reason::Lost)
-    }
-
-    pub(crate) fn is_unknown(&self) -> bool {
-        self.doubt().is_some_and(|doubt| doubt.is_shown)
-    }
-
-    /// How it ended, if it has.
-    pub(crate) fn ending(&self) -> Ending {
-        self.certainty.as_ref().map(|certainty| certainty.ending).unwrap_or_default()
-    }
-}
-
-impl Group {
-    /// The alerts that are unknown.
-    pub(crate) fn unknown(&self) -> impl Iterator<Item = &TrackedAlert> {
-        self.alerts.iter().filter(|alert| alert.is_unknown())
-    }
-
-    /// Since when there is no data, if that is so for all alerts that decide the severity of the group.
-    pub(crate) fn unknown_since(&self) -> Option<Timestamp> {
-        self.unknown().next().filter(|_| self.open)?;
-        let (severity, all_inhibited) = (self.severity(), self.uninhibited().next().is_none());
-        let deciding =
-            self.firing().filter(|alert| alert.severity == severity && (all_inhibited || !alert.is_inhibited()));
-        let since = deciding.map(|alert| alert.doubt().filter(|doubt| doubt.is_shown).map(|doubt| doubt.since));
-        since.collect::<Option<Vec<Timestamp>>>()?.into_iter().max()
     }
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::history::Firing;
+use super::firing::Firing;
 use super::{DeliveryState, OWN_SOURCE, TrackedAlert};
 use crate::event::Suppression;
 use crate::names::{AlertKey, DeliveryId, TargetName};

@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
-
 use super::Group;
+use super::firing::Firing;
 use crate::names::{AlertKey, hash_number};
 use crate::time::Timestamp;
 
@@ -20,28 +19,6 @@ const STABLE_FOR: Duration = Duration::from_secs(15 * 60);
 const LATE_COPY: Duration = Duration::from_secs(600);
 /// How long a possible late copy is held back. The second Alertmanager sends the end at its next `group_interval`.
 const CORRECTION: Duration = Duration::from_secs(300);
-
-/// One firing. It is stored as an array, because a group may have thousands of them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "(u64, Timestamp, Timestamp)", into = "(u64, Timestamp, Timestamp)")]
-pub(crate) struct Firing {
-    /// A hash of the alert's fingerprint.
-    alert: u64,
-    starts_at: Timestamp,
-    received_at: Timestamp,
-}
-
-impl From<(u64, Timestamp, Timestamp)> for Firing {
-    fn from((alert, starts_at, received_at): (u64, Timestamp, Timestamp)) -> Self {
-        Self { alert, starts_at, received_at }
-    }
-}
-
-impl From<Firing> for (u64, Timestamp, Timestamp) {
-    fn from(firing: Firing) -> Self {
-        (firing.alert, firing.starts_at, firing.received_at)
-    }
-}
 
 /// How often an alert fired within a day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,6 +5,7 @@
 
 pub(crate) mod certainty;
 pub(crate) mod ended;
+mod firing;
 pub(crate) mod format_1;
 pub(crate) mod group;
 pub(crate) mod heartbeat;
@@ -13,6 +14,7 @@ mod index;
 mod inhibitions;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
+mod unknown;
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -5,7 +5,15 @@ use std::path::PathBuf;
 use gjallarhorn_service::secret::SecretFile;
 use serde::Deserialize;
 
-use super::BasicAuth;
+/// HTTP basic authentication.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct BasicAuth {
+    /// The user's name.
+    pub username: String,
+    /// A file with the password.
+    pub password_file: SecretFile,
+}
 
 /// What the API of Prometheus or Alertmanager needs beside its URL.
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]

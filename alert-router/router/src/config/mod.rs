@@ -17,16 +17,14 @@ use std::time::Duration;
 use gjallarhorn_client::{Method, Request};
 use gjallarhorn_engine::{Bounds, Matcher, MatcherError, Policy, Reminders, Route, Target, TargetName, Zone};
 
+use crate::names::PREVIEW;
 pub use crate::names::is_name;
 use crate::names::is_this_machine;
-use crate::targets::preview::NAME as PREVIEW;
 
-pub use access::Access;
+pub use access::{Access, BasicAuth};
 pub use heartbeat::Heartbeat;
 pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
-pub use sections::{
-    BasicAuth, Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, TargetFlags, Timing,
-};
+pub use sections::{Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, TargetFlags, Timing};
 
 /// One mistake, as a whole sentence that ends with the offending text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

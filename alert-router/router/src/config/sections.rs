@@ -11,7 +11,7 @@ use serde::Deserialize;
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, Deserializer, MapAccess, Visitor};
 
-use super::{Access, Heartbeat, InhibitRule};
+use super::{Access, BasicAuth, Heartbeat, InhibitRule};
 use crate::targets::setup::{Kind, Setup};
 use crate::targets::{self, Section};
 
@@ -200,16 +200,6 @@ impl Default for Endpoint {
     fn default() -> Self {
         Endpoint { bearer_token_files: Vec::new(), basic_auth: None, max_body: Size::bytes(16 << 20) }
     }
-}
-
-/// HTTP basic authentication.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct BasicAuth {
-    /// The user's name.
-    pub username: String,
-    /// A file with the password.
-    pub password_file: SecretFile,
 }
 
 /// What is expected of one sender.

@@ -4,8 +4,6 @@
 //! interval for ever, so a body that cannot be parsed is stored, reported to a person and answered 200. A 503 is repeated
 //! within seconds.
 
-pub mod arrivals;
-pub mod auth;
 pub mod maintenance;
 pub mod refusals;
 
@@ -18,14 +16,17 @@ use gjallarhorn_service::http::{Answer, Bytes, Head, HeaderValue, Request, Route
 use serde_json::json;
 use tokio::time::Instant;
 
+use crate::auth::Authentication;
 use crate::event_loop::{EventSender, Stored, SubmitError};
 use crate::names::is_name;
 use crate::shared::Shared;
-use auth::Authentication;
+
+pub use crate::auth::{self, unauthorized};
+pub use crate::names::DEFAULT_SENDER;
 
 /// The path; a sender's name may follow.
 pub const PATH: &str = "/v1/alertmanager";
-/// The path of the [`arrivals::Report`].
+/// The path of the [`crate::arrivals::Report`].
 pub const SENDERS_PATH: &str = "/v1/senders";
 /// How long reading the body may take.
 const BODY_TIMEOUT: Duration = Duration::from_secs(10);
@@ -133,9 +134,6 @@ impl WebhookEndpoint {
         if self.shared.engine().senders().any(|(name, _)| name == sender) { sender } else { "unknown" }
     }
 }
-
-/// The sender of a request to [`PATH`] itself.
-pub const DEFAULT_SENDER: &str = "alertmanager";
 
 /// The sender in a path; `None` if it is no valid name.
 #[must_use]
@@ -247,14 +245,6 @@ pub fn response(result: WebhookResult, delivery: &str) -> Answer {
 /// 503 with `Retry-After`, which Alertmanager ignores: it repeats the webhook after 0.5 to 60 s.
 fn send_again(body: serde_json::Value) -> Answer {
     Answer::json(503, body.to_string()).with(header::RETRY_AFTER, HeaderValue::from_static("5"))
-}
-
-/// Wrong or missing credentials; the response does not say which.
-#[must_use]
-pub fn unauthorized(basic: bool) -> Answer {
-    let scheme = if basic { "Basic realm=\"gjallarhorn\"" } else { "Bearer" };
-    Answer::text(401, "a valid token or password is needed\n")
-        .with(header::WWW_AUTHENTICATE, HeaderValue::from_static(scheme))
 }
 
 /// The path contains no valid sender name.

@@ -1,6 +1,6 @@
 //! Tells a person and the log that webhooks are refused for their token.
 //!
-//! Anybody who reaches the router can cause a refusal, under any name. So a request only changes the record of [`super::arrivals`]. A task
+//! Anybody who reaches the router can cause a refusal, under any name. So a request only changes the record of [`crate::arrivals`]. A task
 //! looks at that record, and what it writes is limited by time: all names that the router does not know share one limit.
 
 use std::collections::BTreeMap;
@@ -12,8 +12,9 @@ use serde_json::json;
 use tokio::task::JoinSet;
 use tracing::warn;
 
-use super::arrivals::{Refused, Report};
 use super::{DEFAULT_SENDER, WebhookEndpoint};
+use crate::arrivals::refused::{CEASED, end, is_lasting};
+use crate::arrivals::{Refused, Report};
 use crate::shared::Shared;
 use crate::time::rfc3339;
 
@@ -23,10 +24,6 @@ pub const ALERT: &str = "WebhooksRefused";
 const SOURCE: &str = "alert router";
 /// Between two looks at the record.
 const LOOK: Duration = Duration::from_secs(2);
-/// Seconds for which refusals must last. A sender that works repeats its Watchdog sooner, and a new token is read sooner.
-const LASTING: u64 = 3 * 60;
-/// Seconds without a refusal, after which a sender has gone away.
-const CEASED: u64 = 3600;
 /// Seconds between two lines of the log.
 const LOG_EVERY: u64 = 10 * 60;
 /// Seconds between two webhooks that say that the alert fires.
@@ -89,45 +86,15 @@ impl Watch {
     }
 }
 
-/// Whether these are more than a stray request. While nothing has arrived at all, the second one is enough.
-fn is_lasting(report: &Report, refused: &Refused) -> bool {
-    let lasted = refused.first_age_seconds.saturating_sub(refused.age_seconds);
-    lasted >= LASTING || (refused.count > 1 && report.webhook_age_seconds().is_none())
-}
-
 /// While another sender gets through, a stranger cannot wake anybody.
 fn severity(report: &Report, refused: &Refused) -> Severity {
     let others_arrive = report.webhook_age_seconds().is_some_and(|age| age < refused.first_age_seconds);
     if others_arrive { Severity::Warning } else { Severity::Critical }
 }
 
-/// Why the alert about a sender is over. That nothing arrives at all is no reason.
-fn end(report: &Report, name: &str) -> Option<String> {
-    let sender = report.sender(name).cloned().unwrap_or_default();
-    if sender.webhook_age_seconds.is_some() && sender.refused.is_none() {
-        return Some(format!("{name}: its token is accepted, alerts arrive"));
-    }
-    let quiet = sender.refused.map_or(report.running_seconds, |refused| refused.age_seconds);
-    let is_replaced = quiet >= CEASED && report.webhook_age_seconds().is_some_and(|age| age < quiet);
-    is_replaced.then(|| format!("{name}: no longer sends a wrong token, and other webhooks arrive"))
-}
-
 /// Whether a sender is the usual one, is configured, or was accepted once.
 pub(super) fn is_known(shared: &Shared, name: &str) -> bool {
     name == DEFAULT_SENDER || shared.engine().senders().any(|(known, _)| known == name)
-}
-
-/// The senders that the pages name as refused, the usual one first.
-#[must_use]
-pub fn shown(report: &Report) -> Vec<(&str, Refused)> {
-    let refused = report.senders.iter().filter_map(|sender| Some((sender.name.as_str(), sender.refused?)));
-    let is_shown = |(name, refused): &(&str, Refused)| {
-        report.webhook_age_seconds().is_none() || (is_lasting(report, refused) && end(report, name).is_none())
-    };
-    let mut shown: Vec<_> = refused.filter(is_shown).collect();
-    shown.sort_by_key(|(name, _)| *name != DEFAULT_SENDER);
-    shown.truncate(3);
-    shown
 }
 
 /// The alerts that fire. The engine keeps them over a restart.

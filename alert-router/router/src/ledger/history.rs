@@ -7,7 +7,7 @@ use std::path::Path;
 use rusqlite::{Connection, Row};
 
 use super::{LedgerError, open};
-use crate::targets::preview;
+use crate::names::PREVIEW;
 use crate::time::{formatted, span};
 
 /// The newest rows that are looked through for one answer: months of a home, or a storm.
@@ -157,7 +157,7 @@ fn messages(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqli
          WHERE d.grp = ?1 AND d.seq >= ?2 AND d.seq < ?3 AND d.what = 'Started'
          AND a.target != ?4 AND a.what NOT IN ('edit', 'the card again') ORDER BY d.seq LIMIT {MESSAGES}"
     );
-    connection.prepare_cached(&sql)?.query_map((group, seq, next, preview::NAME), message)?.collect()
+    connection.prepare_cached(&sql)?.query_map((group, seq, next, PREVIEW), message)?.collect()
 }
 
 fn message(row: &Row<'_>) -> rusqlite::Result<Message> {

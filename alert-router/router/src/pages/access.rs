@@ -19,9 +19,9 @@ use subtle::ConstantTimeEq as _;
 
 use super::signed::Key;
 use super::{field, redirect};
+use crate::auth::Authentication;
+use crate::auth::unauthorized;
 use crate::config::Config;
-use crate::endpoint::auth::Authentication;
-use crate::endpoint::unauthorized;
 use crate::names::is_this_machine;
 use crate::shared::Shared;
 

@@ -12,12 +12,11 @@ use super::signed::{self, Key};
 use super::{ago, close};
 use crate::api::alertmanager::Alertmanagers;
 use crate::event_loop::EventSender;
+use crate::frame::EXAMPLE;
 use crate::shared::Shared;
 
-/// The path; what was signed and the signature follow.
-pub const PATH: &str = "/act";
-/// Where the links on the preview page lead.
-const EXAMPLE: &str = "/act/example";
+pub use crate::frame::ACTIONS_PATH as PATH;
+
 /// How long a silence lasts; the label of the link says so too.
 const SILENCE: Duration = Duration::from_secs(4 * 3600);
 /// The most silences that one link makes.
@@ -28,20 +27,6 @@ const MAX_SILENCES: usize = 100;
 pub fn links(key: Key, external_url: &str, can_silence: bool) -> ActionLinks {
     let url = format!("{}{PATH}", external_url.trim_end_matches('/'));
     ActionLinks { url, can_silence, sign: Arc::new(move |path| key.sign(path)) }
-}
-
-/// `html` with links that do nothing in place of the signed ones.
-#[must_use]
-pub fn without_signatures(html: &str) -> String {
-    let unsigned = |html: String, action: Action| {
-        let start = format!("{PATH}/{}/", action.word());
-        let mut parts = html.split(&start);
-        let first = parts.next().unwrap_or_default();
-        let rest =
-            parts.map(|part| part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '/'));
-        std::iter::once(first).chain(rest).collect::<Vec<_>>().join(EXAMPLE)
-    };
-    Action::WITH_CLOSE.into_iter().fold(html.to_owned(), unsigned)
 }
 
 /// What the pages need.

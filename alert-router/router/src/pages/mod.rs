@@ -22,26 +22,17 @@ pub mod wall;
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use askama::Template;
 use gjallarhorn_service::http::{Answer, Head, HeaderValue, Request, header};
 use url::form_urlencoded;
 
-use crate::endpoint::auth::Authentication;
+use crate::auth::Authentication;
 use crate::event_loop::EventSender;
 use crate::shared::Shared;
 use access::Access;
 use hosts::Hosts;
 use wall::prometheus::Prometheus;
 
-/// The style of all pages; a test keeps it free of anything that would load.
-const STYLE: &str = include_str!("style.css");
-
-/// Loads a page again after ten seconds.
-pub const AGAIN: Option<&str> = Some("10");
-
-/// The pages in the menu.
-const MENU: [(&str, &str); 5] =
-    [("/", "Status"), ("/wall", "Wall"), ("/history", "History"), ("/preview", "Preview"), ("/runbooks", "Runbooks")];
+pub use crate::frame::{AGAIN, ago, frame};
 
 /// What the pages and commands need that mute alerts.
 #[derive(Debug)]
@@ -97,45 +88,10 @@ pub fn answer(page: String) -> Answer {
     Answer::html(200, page).with(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY))
 }
 
-#[derive(Template)]
-#[template(path = "pages/frame.html")]
-struct Frame<'a> {
-    title: &'a str,
-    here: &'a str,
-    refresh: Option<&'a str>,
-    body: &'a str,
-}
-
-/// A whole page around `body`, the HTML of a template. `here` is the path, to mark it in the menu. `refresh` is the content of the tag
-/// of this name, and is not escaped.
-#[must_use]
-pub fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> String {
-    Frame { title, here, refresh, body }.to_string()
-}
-
 /// Escapes text for HTML.
 #[deprecated(since = "0.2.0", note = "use a template, which escapes its values")]
 #[must_use]
 pub fn escape(text: &str) -> String {
     let Ok(escaped) = askama::filters::escape(text, askama::filters::Html);
     escaped.to_string()
-}
-
-/// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.
-#[must_use]
-pub fn ago(duration: std::time::Duration) -> String {
-    crate::time::span(i64::try_from(duration.as_millis()).unwrap_or(i64::MAX))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_page_loads_nothing() {
-        let page = frame("x", "/", AGAIN, "");
-        for word in ["url(", "@import", "src=", "<script", "http:"] {
-            assert!(!page.contains(word), "{word}");
-        }
-    }
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::ago;
-use crate::endpoint::arrivals::{Refused, Report};
-use crate::endpoint::refusals;
+use crate::arrivals::refused::shown;
+use crate::arrivals::{Refused, Report};
 use crate::shared::Shared;
 
 /// For how long a webhook shows that its sender works.
@@ -20,7 +20,7 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
             refused.peer
         )
     };
-    let mut problems: Vec<String> = refusals::shown(&report).into_iter().map(refused).collect();
+    let mut problems: Vec<String> = shown(&report).into_iter().map(refused).collect();
     for (name, status) in senders.iter().filter(|(_, status)| status.silent) {
         problems.push(format!(
             "No webhook from {name} for {}. Alerts may be missing.",
@@ -68,7 +68,7 @@ pub(super) fn states(shared: &Shared) -> BTreeMap<String, (&'static str, String)
         };
         states.insert(name, state);
     }
-    for (name, refused) in refusals::shown(&report) {
+    for (name, refused) in shown(&report) {
         let words =
             format!("refused {} ago, {} in a row", ago(Duration::from_secs(refused.age_seconds)), refused.count);
         states.insert(name.to_owned(), ("bad", words));

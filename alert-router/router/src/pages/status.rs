@@ -8,7 +8,6 @@ use gjallarhorn_service::http::Head;
 
 use super::problems::{Problem, facts_about};
 use super::{AGAIN, ago, close, frame, senders};
-use crate::serve::metrics_page;
 use crate::shared::{JournalState, Shared};
 
 /// Lines on the page; a storm has more than anybody reads.
@@ -44,7 +43,7 @@ pub fn page(shared: &Shared, _head: &Head) -> String {
     };
     let maintenance = shared.engine().maintenance(now).map(|(host, until)| (host.to_owned(), until)).collect();
     let warnings = shared.site().warnings.clone();
-    let (targets, senders, journal) = (metrics_page::targets(shared), senders::states(shared), shared.journal());
+    let (targets, senders, journal) = (shared.targets(), senders::states(shared), shared.journal());
     let page = Page { title: &title, class, problems, troubles, maintenance, warnings, targets, senders, journal, now };
     frame(&title, "/", AGAIN, &page.to_string())
 }
@@ -68,7 +67,7 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
     if let Some(reason) = shared.journal().failing {
         problems.push(format!("Alerts are delivered from memory, because the journal cannot be written: {reason}."));
     }
-    for (name, status) in metrics_page::targets(shared) {
+    for (name, status) in shared.targets() {
         let reason = status.reason.clone().unwrap_or_else(|| "no reason is known".into());
         if status.stopped {
             problems.push(format!("Target {name} was stopped: {reason}."));

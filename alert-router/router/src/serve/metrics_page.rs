@@ -16,10 +16,7 @@ const SERIES: usize = 5_000;
 /// Every target and how it is doing, by name.
 #[must_use]
 pub fn targets(shared: &Shared) -> Vec<(TargetName, TargetStatus)> {
-    let engine = shared.engine();
-    let names: Vec<TargetName> = engine.policy().targets.keys().cloned().collect();
-    let now = shared.clock.now();
-    names.into_iter().filter_map(|name| engine.status(&name, now).map(|status| (name, status))).collect()
+    shared.targets()
 }
 
 /// The page of `/metrics`.

@@ -24,8 +24,8 @@ use tokio::task::JoinSet;
 use tracing::{info, warn};
 
 use crate::api::alertmanager::Alertmanagers;
+use crate::auth::Authentication;
 use crate::config::Config;
-use crate::endpoint::auth::Authentication;
 use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};
 use crate::event_loop::{EventLoop, EventSender};
 use crate::journal::Writer;

@@ -6,10 +6,10 @@ use anyhow::{Context as _, Result, bail};
 use gjallarhorn_client::{Client, Method, Request, Settings};
 use gjallarhorn_service::http::WebConfig;
 
+use crate::arrivals::Report;
+use crate::auth::Authentication;
 use crate::config::Config;
 use crate::endpoint::SENDERS_PATH;
-use crate::endpoint::arrivals::Report;
-use crate::endpoint::auth::Authentication;
 use crate::pages::access::{LOCAL_HEADER, local_proof};
 use crate::pages::signed::Key;
 use crate::secrets::Credentials;

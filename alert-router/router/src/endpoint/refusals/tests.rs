@@ -4,7 +4,7 @@ use gjallarhorn_engine::Webhook;
 use tokio::time::Instant;
 
 use super::*;
-use crate::endpoint::arrivals::Arrivals;
+use crate::arrivals::Arrivals;
 
 /// A day in steps of 10 s. `requests` gives the senders of each second, and whether their token is right.
 fn day(requests: impl Fn(u64) -> Vec<(String, bool)>) -> Vec<(u64, Step)> {

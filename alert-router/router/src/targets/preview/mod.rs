@@ -3,7 +3,6 @@
 //! [`messages`] keeps the latest messages, [`page`] shows them.
 
 mod markdown;
-pub mod messages;
 pub mod page;
 
 use std::sync::Arc;
@@ -15,12 +14,14 @@ use serde::Deserialize;
 use super::Section;
 use super::setup::{Kind, Setup};
 use crate::journal::rows::kind_words;
+use crate::previews::Message;
 use crate::shared::Shared;
 use crate::worker::{Delivery, Transport, Workers};
-use messages::Message;
+
+pub use crate::previews as messages;
 
 /// The name of the target.
-pub const NAME: &str = "preview";
+pub const NAME: &str = crate::names::PREVIEW;
 
 /// Whether the router's own page shows what was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

@@ -7,8 +7,8 @@ use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::http::Head;
 
 pub use super::markdown::html;
-use super::messages::Message;
-use crate::pages::{AGAIN, actions, ago, frame};
+use crate::frame::{AGAIN, ago, frame, without_signatures};
+use crate::previews::Message;
 use crate::shared::Shared;
 use crate::time::local;
 
@@ -32,5 +32,5 @@ impl Page {
 pub fn page(shared: &Shared, head: &Head) -> String {
     let still = head.query("still").is_some();
     let body = Page { messages: shared.previews.all(), still, now: shared.clock.now() }.to_string();
-    frame("What your phone would show", "/preview", AGAIN.filter(|_| !still), &actions::without_signatures(&body))
+    frame("What your phone would show", "/preview", AGAIN.filter(|_| !still), &without_signatures(&body))
 }

@@ -7,8 +7,8 @@ use super::alertmanager::{Alertmanager, Webhook};
 use super::finding::{Finding, names, shown, time};
 use super::routing::is_endpoint;
 use super::server::{address, host};
+use crate::arrivals::{Refused, Report};
 use crate::config::Config;
-use crate::endpoint::arrivals::{Refused, Report};
 use crate::names::is_this_machine;
 use crate::verbs::setup;
 

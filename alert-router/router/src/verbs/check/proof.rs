@@ -12,7 +12,7 @@ use super::missing::{self, Sight, no_receiver};
 use super::routes::{Known, Route};
 use super::routing::{self, Alerts, Own, is_endpoint};
 use super::server::address;
-use crate::endpoint::arrivals::{Report, SenderReport};
+use crate::arrivals::{Report, SenderReport};
 
 /// The longest interval of the Watchdog, in seconds. The router needs it to tell an outage from a recovery.
 const SELDOM: u64 = 300;

@@ -3,6 +3,8 @@
 //! The engine's times of a sender cannot prove that webhooks arrive: they also move when a sender is first expected, and when alerts are
 //! taken from Alertmanager's API. Here only HTTP requests count.
 
+pub mod refused;
+
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::sync::{Mutex, MutexGuard, PoisonError};

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use gjallarhorn_service::http::{Answer, HeaderValue, header};
 use gjallarhorn_service::secret::SecretFile;
 use sha2::{Digest, Sha256};
 use subtle::{Choice, ConstantTimeEq};
@@ -73,6 +74,14 @@ fn normalized(header: &str) -> String {
         Some((scheme, rest)) => format!("{} {}", scheme.to_ascii_lowercase(), rest.trim_start()),
         None => header.to_owned(),
     }
+}
+
+/// Wrong or missing credentials; the response does not say which.
+#[must_use]
+pub fn unauthorized(basic: bool) -> Answer {
+    let scheme = if basic { "Basic realm=\"gjallarhorn\"" } else { "Bearer" };
+    Answer::text(401, "a valid token or password is needed\n")
+        .with(header::WWW_AUTHENTICATE, HeaderValue::from_static(scheme))
 }
 
 #[cfg(test)]
