@@ -14,7 +14,7 @@ use crate::labels::{Authority, HaReason};
 use crate::model::cluster_view::Comparison;
 use crate::model::{ClusterStatus, NodeKind, Peer};
 use crate::parse::wire::Role;
-use crate::role::readings::Assessment;
+use crate::readings::Assessment;
 use crate::role::{
     DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, KUBERNETES_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock,
 };

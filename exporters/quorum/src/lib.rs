@@ -6,7 +6,8 @@
 //! - [`model`]: pure, from these values to the state of the cluster: voters, quorum, leader, which node is safe to
 //!   stop.
 //! - `observe`: pure, from that state to samples. `explain`: the same as text.
-//! - [`role`]: the polls, what they read last, and the role's own HTTP paths.
+//! - `readings`: pure, what the polls read last.
+//! - [`role`]: the polls, and the role's own HTTP paths.
 //! - [`exporter`]: the interface of the role for the program.
 //!
 //! The role only reads: no request that changes a cluster can be built from this crate.
@@ -19,6 +20,7 @@ pub mod labels;
 pub mod model;
 mod observe;
 pub mod parse;
+mod readings;
 pub mod role;
 mod setup;
 pub mod source;

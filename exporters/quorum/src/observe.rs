@@ -14,7 +14,7 @@ use crate::model::input::has_space_for_segment;
 use crate::model::{ClusterStatus, NodeKind, Peer, PeerAnswer};
 use crate::parse::files::Lock;
 use crate::parse::wire::Role;
-use crate::role::readings::{Assessment, Readings};
+use crate::readings::{Assessment, Readings};
 use crate::source::dqlite::{PeerFailure, ProbeResult};
 use crate::source::node_files::{NodeFiles, ServiceUsage};
 use crate::source::raft::Store;

@@ -6,7 +6,6 @@
 mod http;
 mod on_demand;
 pub(crate) mod polls;
-pub(crate) mod readings;
 mod saved_state;
 
 #[cfg(test)]
@@ -28,11 +27,11 @@ use crate::config::Config;
 use crate::labels::ETCD;
 use crate::model::node_names::NodeNames;
 use crate::observe;
+use crate::readings::{ApprovedStops, Assessment, Readings, max_age};
 use crate::source::etcd::access;
 use crate::source::microk8s::Microk8s;
 use crate::source::peer_exporters::{self, ExporterReport, OLDEST_VERSION, VERSION};
 use on_demand::OnDemandPolls;
-use readings::{ApprovedStops, Assessment, Readings, max_age};
 use saved_state::{SavedState, StateStore};
 
 /// The role's name.

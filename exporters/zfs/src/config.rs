@@ -1,5 +1,7 @@
 //! The section `zfs:` of the configuration file.
 
+pub mod datasets;
+
 use std::time::Duration;
 
 use serde::Deserialize;
@@ -29,7 +31,7 @@ pub struct Config {
     /// How old a pool status may become before its metrics are dropped; at least three intervals.
     pub stale_after: Span<10, 86_400>,
     /// Which datasets are watched.
-    pub datasets: crate::datasets::config::Config,
+    pub datasets: datasets::Config,
 }
 
 impl Default for Config {
@@ -43,7 +45,7 @@ impl Default for Config {
             interval: Span::seconds(120),
             deadline: Span::seconds(10),
             stale_after: Span::seconds(360),
-            datasets: crate::datasets::config::Config::default(),
+            datasets: datasets::Config::default(),
         }
     }
 }

@@ -1,7 +1,6 @@
 //! The text of `explain zfs`: the state of every pool, from which source and how old it is, and what is missing.
 
 mod disks;
-mod forecast;
 
 use std::fmt::Write as _;
 use std::time::Duration;
@@ -12,8 +11,6 @@ use gjallarhorn_service::text::{ago, bytes, listed, span};
 use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
 use gjallarhorn_zfs::parse::model::{Condition, Copying, Pool, ScanResult, Vdev};
 use gjallarhorn_zfs::parse::redundancy;
-
-pub(crate) use forecast::Forecast;
 
 use crate::history::PoolHistory;
 use crate::role::{KSTAT, POOL_STATS, Report, Zfs};
@@ -49,7 +46,7 @@ pub(crate) fn text(zfs: &Zfs, now: Timestamp) -> String {
             disks::write(&report, &temperatures, &mut out);
         }
         remembered(history.pool(name), now, &mut out);
-        crate::datasets::explain(zfs, name, now, &mut out);
+        crate::datasets::explain(&zfs.for_datasets(), name, now, &mut out);
     }
     unused_bays(zfs, &pools, &mut out);
     out
@@ -71,7 +68,7 @@ fn module(zfs: &Zfs, out: &mut String) -> Vec<String> {
         Ok(version) => drop(writeln!(out, "OpenZFS {version} is loaded.")),
         Err(failure) => drop(writeln!(out, "No ZFS module is loaded ({}).", failure.kind.word())),
     }
-    match zfs.pools() {
+    match zfs.machine.pools_or_none() {
         Ok(pools) => {
             let _ = writeln!(out, "Pools: {}.", listed(pools.iter().map(String::as_str)));
             pools

@@ -59,7 +59,7 @@ impl Exporter for ZfsExporter {
     fn build(config: &Config, root: &Path, state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
         let kernel = Kernel::start(&child::arguments(CHILD_VERB, root, state)?)?;
         let zfs = Zfs::new(config, root, state, health, Box::new(kernel))?;
-        zfs.datasets.start(root, state)?;
+        zfs.datasets.start(CHILD_VERB, root, state)?;
         Ok(Arc::new(zfs))
     }
 }
@@ -88,7 +88,7 @@ impl Role for Zfs {
                 .nudged_by(&self.nudge)
                 .paced_by(&self.pace),
         ];
-        polls.extend(crate::datasets::poll(&self));
+        polls.extend(crate::datasets::poll(&self, Zfs::for_datasets));
         polls
     }
 

@@ -7,17 +7,28 @@
 //! `gjallarhorn_source_last_success_timestamp_seconds{role="zfs",source="pool_stats"}`. Datasets are read in the same way, as the
 //! source `datasets`.
 
-use gjallarhorn_metrics::families;
+use gjallarhorn_metrics::{families, label_values};
 use gjallarhorn_zfs::parse::activity::PassState;
 use gjallarhorn_zfs::parse::model::{
     Aux, Class, Condition, PoolState, ScanFunction, ScanResult, SpareState, VdevState,
 };
 use gjallarhorn_zfs::parse::repair::Step;
 
-use crate::arc;
-
 /// The kinds of errors that a device counts.
 pub const ERROR_TYPES: &[&str] = &["read", "write", "checksum", "dio_verify", "initialize", "trim"];
+
+/// The kinds of requests to the ARC.
+pub(crate) const REQUESTS: &[&str] = &["demand_data", "demand_metadata", "prefetch_data", "prefetch_metadata"];
+
+label_values! {
+    /// Why a dataset cannot be used.
+    pub enum Reason {
+        /// Its key is not loaded.
+        Locked = "locked",
+        /// It is not mounted, and needs no key for that.
+        Unmounted = "unmounted",
+    }
+}
 
 families! {
     /// 1 if the ZFS module is loaded and the list of pools could be read (live).
@@ -121,10 +132,10 @@ families! {
     /// Number of datasets that have series, that have none because of the limit, and of container layers that are left out.
     pub POOL_DATASETS = gauge "zfs_pool_datasets" None [pool, state: &["shown", "over_limit", "layer"]];
     /// Number of datasets that could be used before the last boot, and not since.
-    pub POOL_UNUSABLE_DATASETS = gauge "zfs_pool_unusable_datasets" None [pool, reason: crate::datasets::Reason::WORDS];
+    pub POOL_UNUSABLE_DATASETS = gauge "zfs_pool_unusable_datasets" None [pool, reason: Reason::WORDS];
     /// 1 for the first 100 of those datasets for each reason. `encryption_root` has the key, if the dataset is encrypted.
     pub DATASET_UNUSABLE = gauge "zfs_dataset_unusable" None
-        [pool, dataset, reason: crate::datasets::Reason::WORDS, encryption_root];
+        [pool, dataset, reason: Reason::WORDS, encryption_root];
     /// Space of the dataset, its snapshots and all datasets below it: USED in `zfs list`.
     pub DATASET_USED = gauge "zfs_dataset_used_bytes" Bytes [pool, dataset];
     /// The same without the datasets below it, except for container layers that are left out.
@@ -238,9 +249,9 @@ families! {
     /// The upper limit of that size.
     pub ARC_MAX_BYTES = gauge "zfs_arc_max_bytes" Bytes [];
     /// Reads that the ARC answered from memory.
-    pub ARC_HITS = counter "zfs_arc_hits_total" None [request: arc::REQUESTS];
+    pub ARC_HITS = counter "zfs_arc_hits_total" None [request: REQUESTS];
     /// Reads for which the ARC had to ask a disk.
-    pub ARC_MISSES = counter "zfs_arc_misses_total" None [request: arc::REQUESTS];
+    pub ARC_MISSES = counter "zfs_arc_misses_total" None [request: REQUESTS];
     /// Writes that were held back because memory was low.
     pub ARC_MEMORY_THROTTLES = counter "zfs_arc_memory_throttles_total" None [];
     /// Space in use on all cache devices; no sample while they hold nothing.

@@ -24,7 +24,7 @@ impl Forecast {
     }
 
     /// The forecast in words. The second smallest growth of four days counts, so that one large copy is no trend.
-    pub(super) fn words(&self, now: Timestamp) -> String {
+    pub(crate) fn words(&self, now: Timestamp) -> String {
         let least = |day: u64| {
             let is_on_day = |at: u64| hour(now).checked_sub(at).is_some_and(|age| age / 24 == day);
             self.0.iter().filter(|(at, _)| is_on_day(**at)).map(|(_, least)| *least).min()

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 pub use outdated::Outdated;
 use outdated::mark;
 
-use crate::disks::Identity;
+use crate::identity::Identity;
 
 mod outdated;
 #[cfg(test)]

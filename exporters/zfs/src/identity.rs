@@ -105,14 +105,14 @@ fn model_and_serial(name: &str) -> Option<(&str, &str)> {
 }
 
 /// Printable text without the padding around it; `None` for anything else.
-pub(super) fn text(bytes: &[u8]) -> Option<String> {
+pub(crate) fn text(bytes: &[u8]) -> Option<String> {
     let text = str::from_utf8(bytes).ok()?.trim_matches(|letter: char| letter == '\0' || letter.is_whitespace());
     let is_printable = text.bytes().all(|byte| byte == b' ' || byte.is_ascii_graphic());
     (is_printable && (1..=TEXT_LIMIT).contains(&text.len())).then(|| text.to_owned())
 }
 
 /// A serial number. Disks that have none give zeros.
-pub(super) fn serial_number(bytes: &[u8]) -> Option<String> {
+pub(crate) fn serial_number(bytes: &[u8]) -> Option<String> {
     text(bytes).filter(|serial| serial.bytes().any(|byte| byte != b'0'))
 }
 
@@ -128,7 +128,7 @@ pub fn serial_of_page(page: &[u8]) -> Option<String> {
 }
 
 /// The bay in the name of a link of sysfs: `3` for `enclosure_device:Slot 03`.
-pub(super) fn bay_of_link(link: &str) -> Option<String> {
+pub(crate) fn bay_of_link(link: &str) -> Option<String> {
     let name = link.strip_prefix("enclosure_device:")?;
     let mut numbers = name.split(|letter: char| !letter.is_ascii_digit()).filter(|digits| !digits.is_empty());
     match (numbers.next().and_then(|digits| digits.parse::<u32>().ok()), numbers.next()) {
@@ -180,7 +180,7 @@ impl Udev {
     }
 
     /// The file with only the properties that are used.
-    pub(super) fn shortened(file: &[u8]) -> Vec<u8> {
+    pub(crate) fn shortened(file: &[u8]) -> Vec<u8> {
         properties(file).flat_map(|(key, value)| format!("E:{key}={value}\n").into_bytes()).collect()
     }
 }

@@ -19,6 +19,7 @@ use crate::disks::{self, Disk};
 use crate::families as f;
 use crate::history::{History, PoolHistory};
 use crate::io::{self, slowdown::Slowdown};
+use crate::numbers::{float, part};
 
 /// The largest number of series of one pool. Further ones are counted in `gjallarhorn_series_dropped`.
 const SERIES_LIMIT: usize = 50_000;
@@ -290,14 +291,4 @@ fn condition_samples(name: &str, conditions: &Conditions, out: &mut SnapshotBuil
         out.push_some(&f::POOL_CONDITION, [name, condition.word()], conditions.get(*condition));
     }
     out.push_some(&f::POOL_HEALTHY, [name], conditions.healthy());
-}
-
-/// The ratio, at most 1: the total is an estimate and may be exceeded.
-pub(crate) fn part(done: u64, total: u64) -> Option<f64> {
-    (total > 0).then(|| (float(done) / float(total)).min(1.0))
-}
-
-#[expect(clippy::cast_precision_loss, reason = "a ratio or an estimate; bytes above 2^53 lose less than it is off")]
-pub(crate) fn float(number: u64) -> f64 {
-    number as f64
 }

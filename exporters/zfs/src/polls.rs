@@ -55,7 +55,7 @@ impl Poller {
     /// Reads the status of every pool. The round fails if no pool could be read.
     pub(crate) fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
         arc::round(&self.zfs, now);
-        let names = self.zfs.pools()?;
+        let names = self.zfs.machine.pools_or_none()?;
         let before = self.zfs.history();
         let present: BTreeSet<String> = names.iter().cloned().collect();
         self.zfs.keep_only(&present);

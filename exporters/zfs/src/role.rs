@@ -23,8 +23,9 @@ use gjallarhorn_zfs::source::kernel::Kernel;
 use gjallarhorn_zfs::source::machine::{Machine, PoolFiles};
 
 use crate::config::Config;
+use crate::datasets::{self, Datasets};
 use crate::disks::Disk;
-use crate::explain::Forecast;
+use crate::forecast::Forecast;
 use crate::history::{self, History};
 use crate::io::slowdown::Slowdown;
 use crate::observe::{self, LiveInput};
@@ -59,7 +60,7 @@ pub struct Zfs {
     /// The interval of the poll.
     pub(crate) pace: Pace,
     /// What is kept for the datasets.
-    pub(crate) datasets: crate::datasets::Datasets,
+    pub(crate) datasets: Datasets,
     /// Moved to the poll when it starts.
     pub(crate) kernel: Mutex<Option<Box<dyn AskKernel>>>,
 }
@@ -151,9 +152,15 @@ impl Zfs {
             asked: Mutex::default(),
             nudge: Nudge::default(),
             pace: Pace::new(config.poll_interval(false)),
-            datasets: crate::datasets::Datasets::default(),
+            datasets: Datasets::default(),
             kernel: Mutex::new(Some(kernel)),
         })
+    }
+
+    /// What the datasets need of the role.
+    pub(crate) fn for_datasets(&self) -> datasets::Context<'_> {
+        let Zfs { config, machine, results, boot, datasets, .. } = self;
+        datasets::Context { config, machine, results, boot: boot.as_deref(), datasets }
     }
 
     /// Reads the kernel files of all pools.
@@ -221,14 +228,6 @@ impl Zfs {
     /// Notes the pools whose status the poll is about to read.
     pub(crate) fn set_asked(&self, pools: &BTreeSet<String>) {
         *lock(&self.asked) = Some(pools.clone());
-    }
-
-    /// The names of the pools; empty without the kernel module.
-    pub(crate) fn pools(&self) -> Result<Vec<String>, Failure> {
-        match self.machine.pools() {
-            Err(failure) if failure.kind == FailureKind::Absent => Ok(Vec::new()),
-            listed => listed,
-        }
     }
 
     /// Reads the kernel files of each pool, and reports failures for the item of the pool.

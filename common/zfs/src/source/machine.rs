@@ -108,6 +108,17 @@ impl Machine {
             .collect())
     }
 
+    /// The names of the pools; none without the kernel module.
+    ///
+    /// # Errors
+    /// The module is there, and its pools cannot be listed.
+    pub fn pools_or_none(&self) -> Result<Vec<String>, Failure> {
+        match self.pools() {
+            Err(failure) if failure.kind == FailureKind::Absent => Ok(Vec::new()),
+            listed => listed,
+        }
+    }
+
     /// Whether the file system with this `objsetid` is mounted, in any mount namespace. `None` in a recording, which does not say it.
     #[must_use]
     pub fn is_mounted(&self, pool: &str, objset: u64) -> Option<bool> {

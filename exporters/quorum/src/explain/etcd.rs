@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use gjallarhorn_service::text::bytes;
 
 use crate::labels::HaReason;
-use crate::role::readings::Assessment;
+use crate::readings::Assessment;
 use crate::role::{Shared, lock};
 
 /// Why one more failure is not survived, without a full stop; `None` if the words for dqlite fit.

@@ -6,7 +6,7 @@ use gjallarhorn_service::text::listed;
 
 use crate::labels::{Duty, Mismatch};
 use crate::model::kubernetes::{ApiState, Machine, versions};
-use crate::role::readings::Assessment;
+use crate::readings::Assessment;
 
 pub(super) fn section(assessment: &Assessment, out: &mut String) {
     let (Some(kubernetes), status) = (&assessment.input.kubernetes, &assessment.status) else { return };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::cluster_view::{ClusterView, quorum_size};
 use super::input::{Input, Member};
-use super::kubernetes::Machine;
+use super::machine::Machine;
 use super::voter_status::{Uncertainty, VoterFault, VoterStatus};
 use crate::labels::HaReason;
 use crate::parse::files::Lock;

@@ -1,11 +1,14 @@
 //! Everything that is known about the cluster at one moment. Readings that are too old are not in it.
 
+pub mod etcd;
+pub mod kubernetes;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
-use super::etcd::EtcdInput;
-use super::kubernetes::Kubernetes;
+use self::etcd::EtcdInput;
+use self::kubernetes::Kubernetes;
 use super::node_kind::NodeKind;
 use super::node_names::NodeNames;
 use crate::labels::{DownCause, PeerFailure};

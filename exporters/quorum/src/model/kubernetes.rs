@@ -6,84 +6,15 @@
 mod objections;
 pub mod versions;
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use super::node_names::host;
 use super::{ClusterStatus, Input, Member, NodeKind};
-use crate::labels::{ApiFault, Duty, Mismatch};
-use crate::parse::kubernetes::{MICROK8S_WORKER, Node, Version};
+use crate::labels::{Duty, Mismatch};
+use crate::parse::kubernetes::Node;
 
-/// What is known of Kubernetes at one moment.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Kubernetes {
-    /// The time, in seconds since 1970 UTC.
-    pub now: u64,
-    /// The name of this host.
-    pub host: String,
-    /// Each API server that was asked, by the address of the member on its host. On a node without dqlite only its own is, with
-    /// an empty address.
-    pub servers: BTreeMap<String, ApiState>,
-    /// The Nodes, or why they are unknown.
-    pub nodes: Result<Vec<Node>, String>,
-    /// The versions of the snaps, by the same addresses.
-    pub snaps: BTreeMap<String, Version>,
-    /// Workers whose stop was approved, and that have not changed since.
-    pub stopping: BTreeSet<String>,
-}
-
-/// The state of an API server.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum ApiState {
-    /// It is ready.
-    Ready,
-    /// It is ready, but was down within the last minute.
-    JustStarted,
-    /// It is not ready.
-    Faulty(ApiFault),
-    /// It could not be asked, for this reason.
-    Unknown(String),
-}
-
-/// A member with its Node, or one of the two alone.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Machine {
-    /// The name of the member, or else of the Node.
-    pub name: String,
-    /// What it does in the cluster.
-    pub duty: Duty,
-    /// Its member of dqlite.
-    pub member: Option<Member>,
-    /// Its Node.
-    pub node: Option<Node>,
-    /// Its API server, if that was asked.
-    pub api: Option<ApiState>,
-    /// The version of its snap.
-    pub snap: Option<Version>,
-    /// Whether members and Nodes agree about it; `None` if that cannot be told.
-    pub agreement: Option<Result<(), Mismatch>>,
-}
-
-impl Machine {
-    /// The version of its snap, or else of its kubelet.
-    #[must_use]
-    pub fn version(&self) -> Option<Version> {
-        self.snap.or_else(|| self.node.as_ref()?.version).filter(|_| self.duty != Duty::LeftOver)
-    }
-
-    /// The keys of the labels that contradict what it does. The control plane runs pods too, so it may be called both.
-    #[must_use]
-    pub fn wrong_labels(&self) -> Vec<&'static str> {
-        let Some(node) = &self.node else { return Vec::new() };
-        let is_called_both = node.control_plane_labels.iter().any(|key| !key.contains("microk8s"));
-        let is_wrong = |key: &&str| *key == MICROK8S_WORKER || !is_called_both;
-        match self.duty {
-            Duty::ControlPlane => node.worker_labels.iter().copied().filter(is_wrong).collect(),
-            Duty::Worker => node.control_plane_labels.clone(),
-            Duty::NoMember | Duty::LeftOver => Vec::new(),
-        }
-    }
-}
+pub use super::input::kubernetes::{ApiState, Kubernetes};
+pub use super::machine::Machine;
 
 /// Adds the machines, and takes back each yes while Kubernetes is not known to run on all others.
 pub(super) fn add(cluster: &mut ClusterStatus, input: &Input) {

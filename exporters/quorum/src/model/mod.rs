@@ -19,6 +19,7 @@ pub mod etcd;
 pub mod history;
 pub mod input;
 pub mod kubernetes;
+mod machine;
 pub mod node_kind;
 pub mod node_names;
 pub mod safe_to_stop;

@@ -84,7 +84,7 @@ impl VoterStatus {
             Some(Some(answer)) => {
                 let named = answer.leader.as_ref().map(|leader| leader.address.as_str());
                 if input.is_etcd() {
-                    return super::etcd::voter_status(address, named, view, input);
+                    return of_etcd(address, named, view, input);
                 }
                 uncertainty(address, named, view, input).map_or(VoterStatus::Verified, VoterStatus::Unverified)
             }
@@ -232,4 +232,21 @@ fn uncertainty(address: &str, named: Option<&str>, view: &ClusterView, input: &I
         return Some(Uncertainty::LogStalled);
     }
     (!is_leader && disk.in_sync_with != Some(leader.id)).then_some(Uncertainty::NotSeenInSync)
+}
+
+/// The status of a voter of etcd that answers and names the leader at the address `named`.
+fn of_etcd(address: &str, named: Option<&str>, view: &ClusterView, input: &Input) -> VoterStatus {
+    let logs = &input.etcd.logs;
+    let (Some(log), Some(leader)) = (logs.get(address), &view.leader) else {
+        return VoterStatus::Unverified(Uncertainty::NotFollowing);
+    };
+    let lag = logs.get(&leader.address).map_or(0, |of_leader| of_leader.index.saturating_sub(log.index));
+    if lag >= input.lag_limit || (lag > 0 && log.is_stalled) {
+        return VoterStatus::Failed(VoterFault::Lagging(lag));
+    }
+    if named != Some(leader.address.as_str()) {
+        // Its port for the other members may be blocked, and in an idle cluster no lag would ever show that.
+        return VoterStatus::Unknown(Uncertainty::NotFollowing);
+    }
+    if log.has_read { VoterStatus::Verified } else { VoterStatus::Unverified(Uncertainty::NotSeenInSync) }
 }

@@ -6,7 +6,7 @@ use super::SERIES_LIMIT;
 use crate::families as f;
 use crate::labels::ETCD;
 use crate::parse::etcd::Alarm;
-use crate::role::readings::{Assessment, Readings};
+use crate::readings::{Assessment, Readings};
 use crate::source::etcd::access::AUTHORITY;
 
 /// Alarms, the log of this node's member, and certificates.

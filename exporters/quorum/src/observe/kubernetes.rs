@@ -5,7 +5,7 @@ use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 use super::SERIES_LIMIT;
 use crate::families as f;
 use crate::model::kubernetes::{ApiState, Machine, versions};
-use crate::role::readings::Assessment;
+use crate::readings::Assessment;
 
 /// The samples of all machines.
 pub(crate) fn kubernetes(assessment: &Assessment, cluster: &str) -> Snapshot {

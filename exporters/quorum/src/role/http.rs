@@ -6,8 +6,8 @@ use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::http::Answer;
 use serde::Serialize;
 
-use super::readings::Assessment;
 use crate::model::{NodeKind, SafeToStop, StopAdvice};
+use crate::readings::Assessment;
 
 /// The path that says whether a node may be stopped: `?node=` with a member's id, address, host or host name.
 pub(super) const SAFE_TO_STOP: &str = "/v1/safe-to-stop";

@@ -13,9 +13,9 @@ use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::role::{Pace, Poll};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
-use super::readings::{Reading, Readings};
 use super::{DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
 use crate::model::NodeKind;
+use crate::readings::{Reading, Readings};
 use crate::source::dqlite::{DqliteClient, Resolver, Timeouts};
 use crate::source::identity::IdentityFiles;
 use crate::source::node_files::NodeFiles;

@@ -23,9 +23,6 @@ const FILES_LIMIT: usize = 100_000;
 /// Four for each dataset. Further ones are counted in `gjallarhorn_series_dropped`.
 const SERIES_LIMIT: usize = 4000;
 
-/// The kinds of requests to the ARC.
-pub(crate) const REQUESTS: &[&str] = &["demand_data", "demand_metadata", "prefetch_data", "prefetch_metadata"];
-
 /// Makes the samples of one file.
 type Observe = fn(&Counters<'_>, &mut SnapshotBuilder);
 
@@ -64,7 +61,7 @@ fn arc(counters: &Counters<'_>, out: &mut SnapshotBuilder) {
     ] {
         out.push_some(family, [], counters.number(name));
     }
-    for request in REQUESTS {
+    for request in f::REQUESTS {
         out.push_some(&f::ARC_HITS, [request], counters.number(&format!("{request}_hits")));
         out.push_some(&f::ARC_MISSES, [request], counters.number(&format!("{request}_misses")));
     }

@@ -29,23 +29,23 @@ pub struct Config {
 
 impl Config {
     /// How many datasets of a pool get series.
-    pub(super) fn limit(&self) -> usize {
+    pub(crate) fn limit(&self) -> usize {
         self.limit.map_or(LIMIT, |limit| limit.get().into())
     }
 
     /// Whether a dataset has to be read: it is watched, or one below it may be.
-    pub(super) fn reads(&self, name: &str) -> bool {
+    pub(crate) fn reads(&self, name: &str) -> bool {
         let leads_to_one = || self.include.iter().any(|pattern| pattern.may_be_below(name));
         !covers(&self.exclude, name) && (self.includes(name) || leads_to_one())
     }
 
     /// Whether a dataset that was read is watched.
-    pub(super) fn includes(&self, name: &str) -> bool {
+    pub(crate) fn includes(&self, name: &str) -> bool {
         self.include.is_empty() || covers(&self.include, name)
     }
 
     /// Whether it is a fault if the quota of a dataset is nearly full.
-    pub(super) fn watches_quota(&self, name: &str) -> bool {
+    pub(crate) fn watches_quota(&self, name: &str) -> bool {
         !covers(&self.ignore_quota, name)
     }
 }

@@ -6,10 +6,9 @@ use std::fmt::Write as _;
 use gjallarhorn_service::text::{ago, bytes};
 use gjallarhorn_service::{Timestamp, lock};
 
-use super::SOURCE;
 use super::model::{Dataset, Listing, NEAR_QUOTA, Reason};
-use super::poll::{is_open, is_read_only};
-use crate::role::Zfs;
+use super::pool::{is_open, is_read_only};
+use super::{Context, SOURCE};
 
 /// So many datasets are named in each list.
 const NAMED: usize = 5;
@@ -78,7 +77,7 @@ fn size(dataset: &Dataset, own: u64) -> String {
 }
 
 /// Writes what is known of the datasets of a pool; nothing for a recording that has none.
-pub(crate) fn explain(zfs: &Zfs, pool: &str, now: Timestamp, out: &mut String) {
+pub(crate) fn explain(zfs: &Context<'_>, pool: &str, now: Timestamp, out: &mut String) {
     if zfs.results.lifetime(SOURCE).is_zero() {
         return;
     }
@@ -87,7 +86,7 @@ pub(crate) fn explain(zfs: &Zfs, pool: &str, now: Timestamp, out: &mut String) {
         let _ = writeln!(out, "  datasets    not listed while the pool is not open or does not answer");
         return;
     }
-    if is_read_only(&zfs.machine, &files) == Some(true) {
+    if is_read_only(zfs.machine, &files) == Some(true) {
         let _ = writeln!(out, "  read-only   yes, nothing can be written to this pool");
     }
     let failed = zfs.results.health(now).into_iter().find(|row| row.source == SOURCE && row.item == pool);

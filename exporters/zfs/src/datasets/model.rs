@@ -2,22 +2,13 @@
 
 use std::cmp::Reverse;
 
-use gjallarhorn_metrics::label_values;
 use gjallarhorn_zfs::parse::dataset::{self, Volume};
 use gjallarhorn_zfs::parse::properties::Properties;
 
+pub(super) use crate::families::Reason;
+
 /// A dataset that has used so much of a quota gets series before any larger one.
 pub(super) const NEAR_QUOTA: f64 = 0.75;
-
-label_values! {
-    /// Why a dataset cannot be used.
-    pub enum Reason {
-        /// Its key is not loaded.
-        Locked = "locked",
-        /// It is not mounted, and needs no key for that.
-        Unmounted = "unmounted",
-    }
-}
 
 /// A dataset that is watched.
 #[derive(Clone, Debug)]

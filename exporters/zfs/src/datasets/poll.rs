@@ -9,9 +9,8 @@ use std::time::Duration;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::role::{Nudge, Pace};
 use gjallarhorn_service::state::StateFile;
-use gjallarhorn_service::{Failure, FailureKind, Timestamp, bounded, lock};
+use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 use gjallarhorn_zfs::parse::dataset::is_layer;
-use gjallarhorn_zfs::parse::model::PoolState;
 use gjallarhorn_zfs::parse::properties::Properties;
 use gjallarhorn_zfs::source::datasets::Ask;
 use gjallarhorn_zfs::source::machine::{Machine, PoolFiles};
@@ -20,8 +19,8 @@ use gjallarhorn_zfs::source::walk::Walk;
 use super::explain::Summary;
 use super::memory::{Memory, Stored};
 use super::model::{Dataset, Listing};
-use super::{SOURCE, observe};
-use crate::role::Zfs;
+use super::pool::{is_open, is_read_only};
+use super::{Context, SOURCE, observe};
 
 /// After this time a round asks no further question.
 const ROUND: Duration = Duration::from_secs(5);
@@ -29,8 +28,6 @@ const ROUND: Duration = Duration::from_secs(5);
 pub(super) const DEADLINE: Duration = Duration::from_secs(20);
 /// The longest interval while the child cannot ask, as after a reload, when the old child may still hold the lock.
 const RETRY: Duration = Duration::from_secs(15);
-/// A pool that has been writing one transaction group for so long is not asked: its disks hang, as ZfsPoolStalled says.
-const STALLED: Duration = Duration::from_secs(60);
 
 /// Lists the datasets.
 pub(super) struct Reader {
@@ -68,7 +65,7 @@ impl Reader {
     }
 
     /// Lists datasets until all pools are done or the time is up. The failure of a pool is reported for its item.
-    pub(super) fn round(&mut self, zfs: &Zfs, now: Timestamp) -> Result<(), Failure> {
+    pub(super) fn round(&mut self, zfs: &Context<'_>, now: Timestamp) -> Result<(), Failure> {
         let started = Timestamp::now();
         let open = self.open_pools(zfs, now)?;
         self.unfinished.take_if(|reading| open.get(&reading.pool) != Some(&reading.guid));
@@ -90,7 +87,7 @@ impl Reader {
             self.nudge.give();
         }
         let is_blocked = outcomes.iter().any(|one| one.as_ref().is_err_and(|why| why.kind == FailureKind::Blocked));
-        let interval = super::interval(&zfs.config);
+        let interval = super::interval(zfs.config);
         self.pace.set(if is_blocked { interval.min(RETRY) } else { interval });
         // Last, because the state folder may be on a pool that hangs.
         if let Err(failure) = self.memory.store(|stored| self.file.store(stored)) {
@@ -103,13 +100,13 @@ impl Reader {
     }
 
     /// The pools that can be asked, with their guids. The others have alerts of their own, and lose the samples of their datasets.
-    fn open_pools(&mut self, zfs: &Zfs, now: Timestamp) -> Result<BTreeMap<String, Option<u64>>, Failure> {
-        let names: BTreeSet<String> = zfs.pools()?.into_iter().collect();
-        if let Some(boot) = &zfs.boot {
+    fn open_pools(&mut self, zfs: &Context<'_>, now: Timestamp) -> Result<BTreeMap<String, Option<u64>>, Failure> {
+        let names: BTreeSet<String> = zfs.machine.pools_or_none()?.into_iter().collect();
+        if let Some(boot) = zfs.boot {
             self.memory.present(&names, boot, now);
         }
         let pools: Vec<PoolFiles> = names.iter().map(|name| zfs.machine.pool(name, now)).filter(is_open).collect();
-        let read_only = pools.iter().map(|files| (files.name.as_str(), is_read_only(&zfs.machine, files)));
+        let read_only = pools.iter().map(|files| (files.name.as_str(), is_read_only(zfs.machine, files)));
         zfs.results.put(SOURCE, "", now, observe::read_only(read_only));
         let open: BTreeSet<String> = pools.iter().map(|files| files.name.clone()).collect();
         zfs.results.withdraw_others(SOURCE, &open);
@@ -126,7 +123,7 @@ impl Reader {
     }
 
     /// Asks until the listing is complete, or the round that began at `started` is over.
-    fn read(&mut self, zfs: &Zfs, reading: &mut Reading, started: Timestamp) -> Result<(), Failure> {
+    fn read(&mut self, zfs: &Context<'_>, reading: &mut Reading, started: Timestamp) -> Result<(), Failure> {
         loop {
             let found = reading.walk.step(self.kernel.as_mut(), |name| zfs.config.datasets.reads(name))?;
             if let Some((name, properties)) = found {
@@ -141,16 +138,16 @@ impl Reader {
     /// Makes the samples of a complete listing, and reports success or failure.
     fn finish(
         &mut self,
-        zfs: &Zfs,
+        zfs: &Context<'_>,
         reading: Reading,
         outcome: Result<(), Failure>,
         now: Timestamp,
     ) -> Result<(), Failure> {
         let (pool, begun) = (reading.pool.clone(), reading.begun);
-        let outcome = outcome.and_then(|()| reading.complete(&zfs.machine, now));
+        let outcome = outcome.and_then(|()| reading.complete(zfs.machine, now));
         zfs.results.report(SOURCE, &pool, begun, outcome.as_ref().err());
         let listing = outcome?;
-        let missed = zfs.boot.as_ref().map(|boot| self.memory.update(&pool, &listing.datasets, boot, now));
+        let missed = zfs.boot.map(|boot| self.memory.update(&pool, &listing.datasets, boot, now));
         let shown = listing.shown(zfs.config.datasets.limit());
         zfs.results.put(SOURCE, &pool, begun, observe::listing(&pool, &listing, &shown, missed.as_deref()));
         let summary = Summary::new(&listing, shown.len(), missed.as_deref().unwrap_or_default(), begun);
@@ -160,7 +157,7 @@ impl Reader {
 }
 
 impl Reading {
-    fn add(&mut self, zfs: &Zfs, name: String, properties: Properties) {
+    fn add(&mut self, zfs: &Context<'_>, name: String, properties: Properties) {
         let config = &zfs.config.datasets;
         if !config.includes(&name) {
             return;
@@ -190,25 +187,4 @@ impl Reading {
         self.listing.datasets.sort_unstable_by(|one, other| one.name.cmp(&other.name));
         Ok(self.listing)
     }
-}
-
-/// Whether a pool is open and its disks answer. A pool that is only busy is asked too: the wait delays nothing but datasets.
-pub(super) fn is_open(files: &PoolFiles) -> bool {
-    let is_open = matches!(&files.state, Ok(word) if matches!(word.state, PoolState::Online | PoolState::Degraded));
-    is_open && !matches!(files.syncing, Ok(Some(time)) if time > STALLED)
-}
-
-/// Whether an open pool was imported read-only; `None` if that is not known.
-///
-/// The property `readonly` of a pool needs POOL_GET_PROPS, which is never used. But a read-only pool has no thread that writes
-/// (`spa_load_impl` in OpenZFS `module/zfs/spa.c`), so its history of transaction groups stays empty, and every other pool has a group
-/// from its import on. That tells nothing during the import, or if the history is switched off.
-pub(super) fn is_read_only(machine: &Machine, files: &PoolFiles) -> Option<bool> {
-    if files.syncing.as_ref().ok()?.is_some() {
-        return Some(false);
-    }
-    let read = |file: &str| bounded::read_text(&machine.root().join(file), 64 * 1024).ok();
-    let is_importing = read("proc/spl/kstat/zfs/import_progress")?.lines().skip(1).any(|row| row.contains(&files.name));
-    let history: u64 = read("sys/module/zfs/parameters/zfs_txg_history")?.trim().parse().ok()?;
-    (history > 0 && !is_importing).then_some(true)
 }

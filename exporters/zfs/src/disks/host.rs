@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use gjallarhorn_host::root::{Entry, Root};
 
-use super::identity::{Identity, Medium, Udev, bay_of_link, serial_number, serial_of_page, text};
+use crate::identity::{Identity, Medium, Udev, bay_of_link, serial_number, serial_of_page, text};
 
 const BLOCKS: &str = "sys/class/block";
 pub(super) const UDEV: &str = "run/udev/data";

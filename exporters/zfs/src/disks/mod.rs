@@ -11,7 +11,6 @@ mod bays;
 mod command;
 mod finder;
 mod host;
-mod identity;
 mod names;
 #[cfg(test)]
 mod tests;
@@ -20,10 +19,10 @@ use gjallarhorn_metrics::SnapshotBuilder;
 use gjallarhorn_zfs::parse::model::VdevState;
 use gjallarhorn_zfs::parse::repair::Step;
 
+pub use crate::identity::{Identity, Medium, Udev, serial_of_page};
 pub use bays::Bays;
 pub(crate) use finder::{Finder, record};
 pub use host::{Drive, Host};
-pub use identity::{Identity, Medium, Udev, serial_of_page};
 pub use names::Names;
 
 use crate::families as f;

@@ -5,9 +5,9 @@ use gjallarhorn_zfs::parse::model::{Class, Vdev};
 use gjallarhorn_zfs::parse::{config, reply::Reply};
 use proptest::prelude::*;
 
-use super::identity::bay_of_link;
 use super::*;
 use crate::config::Config;
+use crate::identity::bay_of_link;
 
 fn disk(serial: &str, slot: &str) -> Identity {
     Identity { serial: Some(serial.into()), slot: Some(slot.into()), ..Identity::default() }

@@ -9,7 +9,8 @@ use gjallarhorn_zfs::parse::repair::Step;
 
 use crate::disks::Disk;
 use crate::io::does_io;
-use crate::observe::{float, spare_state};
+use crate::numbers::float;
+use crate::observe::spare_state;
 use crate::role::Report;
 
 const HEADINGS: [&str; 8] = ["STATE", "BAY", "SERIAL", "ERRORS", "TEMP", "READ", "WRITE", "VDEV"];

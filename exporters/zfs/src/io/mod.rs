@@ -13,7 +13,7 @@ use gjallarhorn_zfs::parse::model::{Class, Pool, Vdev, VdevKind};
 
 use crate::disks::{Disk, Medium};
 use crate::families as f;
-use crate::observe::{float, part};
+use crate::numbers::{float, part};
 
 /// The bounds of the histogram as exponents of 2^n ns: 2 ms, 34 ms and 537 ms. They part an SSD, a hard disk, a busy hard disk and
 /// one that retries. All 37 of the kernel would be 80 series for each disk.

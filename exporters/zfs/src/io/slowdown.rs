@@ -11,7 +11,7 @@ use gjallarhorn_zfs::parse::model::{Copying, Pool, ScanFunction, ScanResult, Vde
 
 use super::does_io;
 use crate::families as f;
-use crate::observe::float;
+use crate::numbers::float;
 
 /// The time over which the mean latency is taken, or up to one interval more.
 const WINDOW: Duration = Duration::from_secs(300);

@@ -7,7 +7,7 @@ use gjallarhorn_service::secret::environment;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use crate::model::NodeKind;
-use crate::role::readings::{Reading, Readings};
+use crate::readings::{Reading, Readings};
 use crate::role::{ETCD_POLL, Shared, lock};
 use crate::source::etcd::access::{Access, Settings};
 use crate::source::etcd::members::EtcdMember;

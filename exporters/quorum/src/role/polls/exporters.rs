@@ -8,7 +8,7 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use crate::model::NodeKind;
 use crate::model::node_names::host;
-use crate::role::readings::{ReportResult, is_host_name};
+use crate::readings::{ReportResult, is_host_name};
 use crate::role::{DISK_TIMEOUT, EXPORTERS_POLL, RAFT_POLL, Shared, lock};
 use crate::source::peer_exporters::PeerExporters;
 

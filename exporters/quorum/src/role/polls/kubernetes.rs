@@ -7,7 +7,7 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use crate::model::NodeKind;
 use crate::model::node_names::host;
-use crate::role::readings::{KUBERNETES_INTERVAL, KubernetesReadings, Readings};
+use crate::readings::{KUBERNETES_INTERVAL, KubernetesReadings, Readings};
 use crate::role::{KUBERNETES_POLL, Shared, lock};
 use crate::source::kubernetes::{self, Responses, Target};
 use crate::source::peer_exporters::url;

@@ -45,7 +45,7 @@ fn what_cannot_name_a_dataset_is_refused_with_the_reason() {
         ("limit: 0", "nonzero"),
         ("exlude: [tank]", "exclude"),
     ] {
-        let error = parse::<config::Config>("zfs", config).unwrap_err().to_string();
+        let error = parse::<crate::config::datasets::Config>("zfs", config).unwrap_err().to_string();
         assert!(error.contains(reason), "{error}");
     }
 }
@@ -90,7 +90,7 @@ proptest::proptest! {
     /// Otherwise a dataset that is asked for would never be reached.
     #[test]
     fn every_parent_of_an_included_dataset_is_read(pattern in "[ab*]{1,3}(/[ab*]{1,2}){0,2}", name in "[ab]{1,2}(/[ab]{1,2}){0,3}") {
-        let config: config::Config = parse("zfs", &format!("include: ['{pattern}']")).unwrap();
+        let config: crate::config::datasets::Config = parse("zfs", &format!("include: ['{pattern}']")).unwrap();
         let mut parents = name.match_indices('/').map(|(at, _)| &name[..at]);
         proptest::prop_assert!(!config.includes(&name) || parents.all(|parent| config.reads(parent)));
     }

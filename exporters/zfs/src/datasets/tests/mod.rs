@@ -18,6 +18,7 @@ use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::source::datasets::List;
 
 use super::*;
+use crate::role::Zfs;
 use crate::role::{AskKernel, POOL_STATS};
 
 /// The families that this poll fills.

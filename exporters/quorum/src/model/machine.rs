@@ -1,0 +1,46 @@
+//! A machine of the cluster, as the datastore and Kubernetes know it.
+
+use super::input::Member;
+use super::input::kubernetes::ApiState;
+use crate::labels::{Duty, Mismatch};
+use crate::parse::kubernetes::{MICROK8S_WORKER, Node, Version};
+
+/// A member with its Node, or one of the two alone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Machine {
+    /// The name of the member, or else of the Node.
+    pub name: String,
+    /// What it does in the cluster.
+    pub duty: Duty,
+    /// Its member of dqlite.
+    pub member: Option<Member>,
+    /// Its Node.
+    pub node: Option<Node>,
+    /// Its API server, if that was asked.
+    pub api: Option<ApiState>,
+    /// The version of its snap.
+    pub snap: Option<Version>,
+    /// Whether members and Nodes agree about it; `None` if that cannot be told.
+    pub agreement: Option<Result<(), Mismatch>>,
+}
+
+impl Machine {
+    /// The version of its snap, or else of its kubelet.
+    #[must_use]
+    pub fn version(&self) -> Option<Version> {
+        self.snap.or_else(|| self.node.as_ref()?.version).filter(|_| self.duty != Duty::LeftOver)
+    }
+
+    /// The keys of the labels that contradict what it does. The control plane runs pods too, so it may be called both.
+    #[must_use]
+    pub fn wrong_labels(&self) -> Vec<&'static str> {
+        let Some(node) = &self.node else { return Vec::new() };
+        let is_called_both = node.control_plane_labels.iter().any(|key| !key.contains("microk8s"));
+        let is_wrong = |key: &&str| *key == MICROK8S_WORKER || !is_called_both;
+        match self.duty {
+            Duty::ControlPlane => node.worker_labels.iter().copied().filter(is_wrong).collect(),
+            Duty::Worker => node.control_plane_labels.clone(),
+            Duty::NoMember | Duty::LeftOver => Vec::new(),
+        }
+    }
+}
