@@ -1,8 +1,9 @@
 #!/bin/bash
 # build.sh SUITE: make a bootable image with a real OpenZFS in it, in the cache.
 #
-#   SUITE  trixie    Linux 6.12, OpenZFS 2.3
-#          bookworm  Linux 6.1,  OpenZFS 2.1
+#   SUITE  trixie-backports  Linux 6.12, OpenZFS 2.4
+#          trixie            Linux 6.12, OpenZFS 2.3
+#          bookworm          Linux 6.1,  OpenZFS 2.1
 #
 # Prints the folder: ${GJALLARHORN_CACHE:-~/.cache/gjallarhorn}/zfs-SUITE with vmlinuz, initrd.img,
 # root.img, manifest and modules.tar.zst (the compiled kernel modules, four of the five minutes).
@@ -28,14 +29,22 @@ mirror() {
 
 # The options that every debootstrapping here shares; a proxy of this machine's apt is used too.
 bootstrap() { # VARIANT TARGET OPTION...
-  local variant=$1 target=$2 proxies=() key value from
+  local variant=$1 target=$2 proxies=() backports=() key value from
   shift 2
   while read -r key value; do proxies+=("--aptopt=$key ${value%;}"); done \
     < <(apt-config dump 2>/dev/null | grep -iE '^Acquire::https?::proxy ' || true)
   from=$(mirror)
+  if [[ $suite = *-backports ]]; then
+    from=${from:-http://deb.debian.org/debian}
+    # Only OpenZFS comes from there.
+    # shellcheck disable=SC2016 # the hook's own $1
+    backports=("deb $from $suite main contrib"
+      --setup-hook='mkdir -p "$1/etc/apt/preferences.d"
+        printf "Package: src:zfs-linux\nPin: release n=*-backports\nPin-Priority: 990\n" >"$1/etc/apt/preferences.d/zfs"')
+  fi
   mmdebstrap --quiet --mode=root --architectures=amd64 --components=main,contrib --variant="$variant" \
     --aptopt='APT::Install-Recommends "false"' --aptopt='Acquire::Languages "none"' \
-    "${proxies[@]}" "$@" "$suite" "$target" ${from:+"$from"} 2> >(grep -v 'skipping mounting' >&2)
+    "${proxies[@]}" "$@" "${suite%-backports}" "$target" ${from:+"$from"} "${backports[@]}" 2> >(grep -v 'skipping mounting' >&2)
 }
 
 # ---- the kernel and zfs.ko, compiled once ------------------------------------------------------
@@ -163,9 +172,9 @@ make_root() {
 # Changes with everything that the root image is made from, the modules apart.
 recipe() { cat "$here/build.sh" "$here/guest/initrd-init" | sha256sum; }
 
-[ $# -eq 1 ] || { sed -n '2,15s/^# \{0,1\}//p' "$0" >&2; exit 64; }
+[ $# -eq 1 ] || { sed -n '2,13s/^# \{0,1\}//p' "$0" >&2; exit 64; }
 suite=$1
-case $suite in trixie | bookworm) ;; *) fail 64 "no recipe for $suite: trixie or bookworm" ;; esac
+case $suite in trixie-backports | trixie | bookworm) ;; *) fail 64 "no recipe for $suite: trixie-backports, trixie or bookworm" ;; esac
 dir=${GJALLARHORN_CACHE:-$HOME/.cache/gjallarhorn}/zfs-$suite
 mkdir -p "$dir"
 exec 9>"$dir/.lock"
