@@ -12,6 +12,7 @@
 //! - [`discord`]: a fake Discord server with the limits and errors of the webhook API.
 //! - [`smtp`]: a real postfix, and a fake mail server for errors that postfix cannot produce.
 //! - [`chain`]: exporter, Prometheus, Alertmanager and router, connected as in production.
+//! - [`debian`]: fresh Debian hosts with systemd, as containers.
 //! - [`guest`]: a virtual machine with a real OpenZFS.
 //! - [`pi`]: an emulated Raspberry Pi with a fake firmware.
 //! - [`dqlite`]: real dqlite clusters, with a network namespace for each node. [`etcd`]: the same for etcd.
@@ -21,6 +22,7 @@
 //! - [`kubernetes_node`]: a real node of Kubernetes that runs pods.
 
 pub mod chain;
+pub mod debian;
 pub mod dice;
 pub mod discord;
 pub mod dqlite;
