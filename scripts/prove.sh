@@ -142,10 +142,11 @@ needs=./.git step 'cargo install' cargo_install
 step 'packages' packages
 needs='dist/*_amd64.deb' step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
 needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
+needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/)'
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out.
 step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
-  'not test(/^(kubernetes|charts|releases::live|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
+  'not test(/^(kubernetes|charts|monitoring_host|releases::live|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
   GJALLARHORN_PEERS=newest
 step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'

@@ -22,7 +22,7 @@
 needs() {
   case $1 in
     root | conda) ;;
-    prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' ;;
+    prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' 'strace strace' 'dpkg-scanpackages dpkg-dev' ;;
     build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' '/usr/share/zoneinfo/UTC tzdata' ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \

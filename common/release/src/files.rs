@@ -54,14 +54,7 @@ impl Destination {
     /// # Errors
     /// A file cannot be written, or exists with another content.
     pub fn write_dashboards(&self) -> Result<String> {
-        let own = self.router_url.as_ref().map(|url| format!("{url}/runbooks/${{__value.raw}}"));
-        let url = own.or_else(|| crate::published("rules/runbooks/${__value.raw}.md"));
-        let links =
-            url.map(|url| format!(r#""value": [{{"targetBlank": true, "title": "What to do", "url": "{url}"}}]"#));
-        let links = links.as_deref().unwrap_or(NO_LINKS);
-        let folder = self.write(
-            files(&DASHBOARDS, "json").map(|(name, text)| (name.to_owned(), text.replace(NO_LINKS, links))).collect(),
-        )?;
+        let folder = self.write(dashboards(self.router_url.as_deref()))?;
         Ok(format!("Wrote the dashboards. Import {folder}/*.json in Grafana.\n"))
     }
 
@@ -88,6 +81,16 @@ impl Destination {
         }
         Ok(folder.display().to_string())
     }
+}
+
+/// The names and texts of the dashboards. Their alerts link to the runbooks of the router at this URL, if it is a plain one.
+#[must_use]
+pub fn dashboards(router: Option<&str>) -> Vec<(PathBuf, String)> {
+    let own = router.and_then(|url| router_url(url).ok()).map(|url| format!("{url}/runbooks/${{__value.raw}}"));
+    let url = own.or_else(|| crate::published("rules/runbooks/${__value.raw}.md"));
+    let links = url.map(|url| format!(r#""value": [{{"targetBlank": true, "title": "What to do", "url": "{url}"}}]"#));
+    let links = links.as_deref().unwrap_or(NO_LINKS);
+    files(&DASHBOARDS, "json").map(|(name, text)| (name.to_owned(), text.replace(NO_LINKS, links))).collect()
 }
 
 fn files(folder: &'static Dir<'_>, ending: &'static str) -> impl Iterator<Item = (&'static Path, &'static str)> {

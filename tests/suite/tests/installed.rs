@@ -106,7 +106,8 @@ impl<M: Machine> Host<M> {
 
     /// Installs both packages with the commands of README.md.
     pub(crate) fn install(&self) -> Result<()> {
-        let commands = of_readme("sudo apt install")?;
+        let mut commands = readme_blocks()?.concat();
+        commands.retain(|command| command.starts_with("sudo apt install"));
         ensure!(commands.len() == 2, "README installs {commands:?}");
         commands.iter().try_for_each(|command| self.types(command).map(drop))
     }
@@ -137,11 +138,11 @@ pub(crate) fn packages(architecture: &str) -> Result<Vec<PathBuf>> {
     Ok(found.lines().map(|path| checkout().join(path)).collect())
 }
 
-/// The commands of README's chapter `Install` that begin like this, without the indentation.
-fn of_readme(start: &str) -> Result<Vec<String>> {
+/// The blocks of commands in README's chapter `Install`, without the indentation.
+pub(crate) fn readme_blocks() -> Result<Vec<Vec<String>>> {
     let readme = tree::read(&checkout().join("README.md"))?;
     let chapter =
         readme.split("\n## ").find(|chapter| chapter.starts_with("Install")).context("README has no Install")?;
-    let commands = chapter.lines().map(str::trim).filter(|line| line.starts_with(start));
-    Ok(commands.map(str::to_owned).collect())
+    let blocks = chapter.split("\n\n").filter(|block| block.starts_with("    "));
+    Ok(blocks.map(|block| block.lines().map(|line| line.trim().to_owned()).collect()).collect())
 }

@@ -24,6 +24,7 @@ mod journal_gone;
 mod kubernetes;
 mod lost_end;
 mod mail;
+mod monitoring_host;
 mod networks;
 mod pi;
 mod quorum;

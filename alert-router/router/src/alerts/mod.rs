@@ -11,6 +11,8 @@ use serde::Deserialize;
 pub const SETTINGS: &str = "/etc/gjallarhorn/alerts.yaml";
 /// The folder of the rule files. Everybody may read it, and Prometheus loads `*.yaml` from it.
 pub const FOLDER: &str = "/var/lib/gjallarhorn-rules";
+/// The label of all alerts of these files, by which Alertmanager tells them from other people's.
+pub const LABEL: (&str, &str) = ("rules", "gjallarhorn");
 
 static ESSENTIAL: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/essential");
 
@@ -34,7 +36,11 @@ struct Settings {}
 pub fn rule_files(settings: &Path) -> Result<Vec<RuleFile>> {
     config_file(None, settings).map(|file| load::<Settings>(&file)).transpose()?;
     let file = |file: &include_dir::File<'_>| {
-        let text = file.contents_utf8().context("a rule file is not text")?.to_owned();
+        let text = file.contents_utf8().context("a rule file is not text")?;
+        let label = format!("\n    labels:\n      {}: {}\n", LABEL.0, LABEL.1);
+        let mut parts = text.split("\n  - alert: ").map(str::to_owned).collect::<Vec<_>>();
+        parts.iter_mut().skip(1).for_each(|rule| *rule = rule.replacen("\n    labels:\n", &label, 1));
+        let text = parts.join("\n  - alert: ");
         Ok(RuleFile { name: file.path().display().to_string(), text })
     };
     ESSENTIAL.files().map(file).collect()

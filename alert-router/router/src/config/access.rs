@@ -30,7 +30,7 @@ pub struct Access {
 
 impl Access {
     /// The files with secrets.
-    pub(super) fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
+    pub(crate) fn secret_files(&self) -> impl Iterator<Item = &SecretFile> {
         self.basic_auth.iter().map(|basic| &basic.password_file).chain(&self.bearer_token_file)
     }
 }

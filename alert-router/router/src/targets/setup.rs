@@ -69,6 +69,8 @@ pub struct Setup {
     pub(crate) secrets: Vec<(PathBuf, Secret)>,
     /// The folder for these files.
     pub(crate) folder: PathBuf,
+    /// A secret that was typed before its kind of target was known. The next question for a secret takes it.
+    pub(crate) typed: Option<Secret>,
 }
 
 impl Setup {
@@ -82,6 +84,9 @@ impl Setup {
     ) -> Result<()> {
         if let Some(file) = flag {
             return take(self, &Given::in_file(file)?);
+        }
+        if let Some(answer) = self.typed.take() {
+            return take(self, &Given::typed(answer));
         }
         while self.asks
             && let Some(answer) = ask_secret(question, if is_set { "keep" } else { "none" })?

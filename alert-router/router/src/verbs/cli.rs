@@ -11,7 +11,9 @@ use crate::config::TargetFlags;
 const EXAMPLES: &str = "\
 Examples:
   gjallarhorn-router                                  receive alerts on 127.0.0.1:19193 and send them to the targets
-  sudo gjallarhorn-router setup                       set up Discord, mail and ntfy, and ring your phone: takes a minute
+  sudo gjallarhorn-router setup odin pi-2 pi-3        monitor these hosts from this machine: sets up Prometheus,
+                                                      Alertmanager and the router, and sends a test alert to your phone
+  sudo gjallarhorn-router setup                       only the router: asks for each kind of target, and rings your phone
   gjallarhorn-router check                            is the configuration good, does Discord know the webhook, does the
                                                       mail server accept the login? Sends nothing
   gjallarhorn-router check --prometheus http://127.0.0.1:9090 --alertmanager http://127.0.0.1:9093
@@ -78,11 +80,16 @@ pub struct Options {
 pub enum Verb {
     /// Receive alerts and send them to the targets; this is also what runs without a command
     Serve,
-    /// Set the router up: asks for Discord, mail and ntfy, checks them, and rings your phone
+    /// Set up this machine to monitor the hosts that you name, or without hosts only the router, and ring your phone
     ///
-    /// Writes /etc/gjallarhorn/router.yaml and the files with the secrets beside it, restarts the service, and prints what
-    /// Alertmanager needs. Run it again to change something: what you wrote in the configuration yourself is kept. A flag
-    /// answers a question beforehand. Secrets are read from files, because other users can see the flags of a program.
+    /// With hosts, it checks their exporters, offers to install Prometheus and Alertmanager, and configures them, the router and
+    /// Grafana. It shows each change before it makes it. Then a test alert goes from Prometheus to your phone.
+    ///
+    /// Without hosts, it asks for each kind of target, writes /etc/gjallarhorn/router.yaml and the files with the secrets beside it,
+    /// restarts the service, and prints what Alertmanager needs.
+    ///
+    /// Run it again to change something: what you wrote yourself is kept. A flag answers a question beforehand. Secrets are read
+    /// from files, because other users can see the flags of a program.
     Setup(SetupOptions),
     /// Check the configuration, the state folder and every secret, and connect to every target
     ///
@@ -184,6 +191,18 @@ pub struct CheckOptions {
 /// Flags of `setup`.
 #[derive(Clone, Debug, Default, Args)]
 pub struct SetupOptions {
+    /// Hosts to add, each with a running exporter: NAME, NAME:PORT, or NAME=ADDRESS if the name does not resolve
+    #[arg(value_name = "HOST", value_delimiter = ',')]
+    pub hosts: Vec<String>,
+    /// Stop monitoring this host; may be repeated
+    #[arg(long, value_name = "HOST", value_delimiter = ',')]
+    pub remove: Vec<String>,
+    /// Add the hosts although their exporters do not answer now, or only with TLS or a password
+    #[arg(long, requires = "hosts")]
+    pub skip_check: bool,
+    /// URL at which your phone reaches this router, for the buttons in a message [default: by this machine's address]
+    #[arg(long, value_name = "URL")]
+    pub external_url: Option<String>,
     // These fields were released. They take the values of flags that the kinds declare, and `target_flags` gives them back.
     /// The value of `--discord-webhook-url-file`.
     #[arg(from_global)]

@@ -7,6 +7,7 @@ pub mod explain;
 pub mod history;
 pub mod local;
 pub mod maintenance;
+mod receiver;
 pub mod render;
 pub mod send_test;
 pub mod serve;

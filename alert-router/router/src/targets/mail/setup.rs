@@ -50,6 +50,7 @@ impl Kind for Option<Mail> {
 
     fn set_up(&mut self, flags: &Flags, setup: &mut Setup) -> Result<()> {
         if let (Some(server), Some(to)) = (&flags.mail_server, &flags.mail_to) {
+            let typed = setup.typed.take().map(Given::typed);
             return set(
                 self,
                 setup,
@@ -58,7 +59,7 @@ impl Kind for Option<Mail> {
                     to: to.clone(),
                     from: flags.mail_from.as_ref().unwrap_or(to).clone(),
                     username: flags.mail_username.clone().unwrap_or_default(),
-                    password: flags.mail_password_file.as_deref().map(Given::in_file).transpose()?,
+                    password: flags.mail_password_file.as_deref().map(Given::in_file).transpose()?.or(typed),
                 },
             );
         }

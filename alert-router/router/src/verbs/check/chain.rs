@@ -80,6 +80,13 @@ impl Chain<'_> {
         );
     }
 
+    /// What is wrong in the Prometheus at this URL.
+    pub(super) async fn prometheus(self, url: &str) -> Vec<Finding> {
+        self.ask_prometheus(url)
+            .await
+            .map_or_else(|error| vec![error.into()], |answers| judge_prometheus(&answers, &[]))
+    }
+
     async fn ask_prometheus(self, url: &str) -> Result<prometheus::Prometheus> {
         prometheus::ask(&Server::new(url, "prometheus_access", &self.config.prometheus_access, self.credentials)?).await
     }

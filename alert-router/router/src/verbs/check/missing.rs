@@ -10,7 +10,7 @@ use super::server::{address, host};
 use crate::arrivals::{Refused, Report};
 use crate::config::Config;
 use crate::names::is_this_machine;
-use crate::verbs::setup;
+use crate::verbs::receiver::receiver;
 
 /// All that is known.
 #[derive(Clone, Copy, Debug)]
@@ -80,7 +80,7 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
 pub(super) fn no_receiver(config: &Config, what: &str) -> Finding {
     let what =
         format!("{what}. Put this into alertmanager.yml, in place of its `route` and `receivers`, and reload it:");
-    Finding::new(what, setup::receiver(config))
+    Finding::new(what, receiver(config))
 }
 
 /// Whether `HOST:PORT` has a port on which the router listens.
@@ -108,12 +108,7 @@ fn wrong_url(config: &Config, url: &str) -> Option<String> {
 }
 
 fn url_line(config: &Config) -> String {
-    setup::receiver(config)
-        .lines()
-        .map(str::trim)
-        .find(|line| line.starts_with("- url:"))
-        .unwrap_or_default()
-        .to_owned()
+    receiver(config).lines().map(str::trim).find(|line| line.starts_with("- url:")).unwrap_or_default().to_owned()
 }
 
 fn token_file(webhook: &Webhook) -> Option<String> {

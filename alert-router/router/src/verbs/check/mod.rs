@@ -78,6 +78,17 @@ pub fn run(options: &Options, flags: &CheckOptions) -> ExitCode {
     if tally.failed == 0 { ExitCode::SUCCESS } else { FAILED.into() }
 }
 
+/// Prints the mistakes in the Prometheus of a configuration, and returns how many there are.
+pub(super) fn mistakes_of_prometheus(config: &Config) -> Result<usize> {
+    let credentials = &Credentials::read(&config.secret_files(), &config.certificate_files())?;
+    let chain = Chain { config, credentials, options: &Options::default(), flags: &CheckOptions::default() };
+    let url = config.prometheus.as_deref().unwrap_or_default();
+    let findings = runtime::block_on(async { anyhow::Ok(chain.prometheus(url).await) })?;
+    let mut tally = Tally::default();
+    tally.say("prometheus", findings.into_iter().filter(|finding| finding.kind == finding::Kind::Mistake));
+    Ok(tally.failed)
+}
+
 /// One line for each thing looked at.
 fn look(
     config: &Config,

@@ -1,8 +1,8 @@
 //! What Alertmanager needs to send its alerts to this router.
 
-use super::servers::url;
 use crate::config::Config;
 use crate::pages::access::is_open;
+use crate::verbs::receiver::{TOKEN_FILE, receiver, url};
 
 /// The commands and the text for `alertmanager.yml`.
 #[must_use]
@@ -23,7 +23,8 @@ pub(super) fn instructions(config: &Config) -> String {
         " --prometheus http://HOST:9090 --alertmanager http://HOST:9093"
     };
     format!(
-        "\nNow connect Alertmanager:\n\n{give}\n\n   \
+        "\nIf Prometheus and Alertmanager belong on this machine, `sudo gjallarhorn-router setup HOST...` does the rest. Otherwise \
+         connect them:\n\n{give}\n\n   \
          `prometheus` is the group that Alertmanager runs as on Debian and Ubuntu.\n\n\
          2. Put this into alertmanager.yml (Debian: /etc/prometheus/alertmanager.yml), and reload Alertmanager:\n\n{}\n\
          3. Add this job to `scrape_configs` in prometheus.yml, and reload Prometheus:\n\n{}\n\
@@ -41,29 +42,5 @@ fn scrape_job(config: &Config) -> String {
         nix::unistd::gethostname().ok().and_then(|name| name.into_string().ok()).unwrap_or_else(|| "router".into());
     format!(
         "  - job_name: gjallarhorn-router\n    static_configs:\n      - targets: ['{address}']\n        labels: {{instance: '{host}'}}\n"
-    )
-}
-
-/// Where Alertmanager finds its copy of the token.
-const TOKEN_FILE: &str = "/etc/alertmanager/gjallarhorn-token";
-
-/// Route and receiver for this router, as in `deploy/alertmanager/alertmanager.yml`.
-#[must_use]
-pub fn receiver(config: &Config) -> String {
-    let url = url(config);
-    format!(
-        "route:
-  receiver: gjallarhorn
-  group_by: [alertname, instance, cluster]
-  group_wait: 10s
-  group_interval: 1m
-  repeat_interval: 4h
-  routes: [{{matchers: [alertname=\"Watchdog\"], repeat_interval: 1m}}]
-receivers:
-  - name: gjallarhorn
-    webhook_configs:
-      - url: {url}/v1/alertmanager
-        http_config: {{authorization: {{credentials_file: {TOKEN_FILE}}}}}
-"
     )
 }

@@ -1,23 +1,25 @@
-//! The files that `setup` writes and removes.
+//! The router's own files: its configuration and its secrets.
 
-use std::fs::{self, OpenOptions, Permissions};
-use std::io::{ErrorKind, Write as _};
-use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use nix::unistd::Group;
 use ring::rand::{SecureRandom as _, SystemRandom};
 
+use super::disk::{self, Rights};
+use crate::config::edit::{Edited, Left, edit};
+use crate::config::{self, Config};
+use crate::targets::setup::Setup;
 use crate::verbs::print;
 
 /// The group of the service. It may read the secrets.
 const GROUP: &str = "gjallarhorn";
-/// Root writes, the group reads.
-const MODE: u32 = 0o640;
+
+/// The first line of a new configuration file.
+pub(super) const HEADER: &str = "# Written by `gjallarhorn-router setup`, which keeps what you change here.\n";
 
 /// One change to the files of this machine.
 #[derive(Clone, Debug)]
@@ -46,9 +48,7 @@ impl Change {
             Change::Secret(path, secret) => {
                 let is_same =
                     SecretFile::new(path.display().to_string()).read(&environment).is_ok_and(|old| old == *secret);
-                let is_private =
-                    |file: fs::Metadata| group().is_ok_and(|group| (file.mode() & 0o777, file.gid()) == (MODE, group));
-                !is_same || !fs::metadata(path).is_ok_and(is_private)
+                !is_same || Rights::of(path) != group().ok().map(Rights::private)
             }
             Change::Text(..) => true,
             Change::Remove(path) => path.exists(),
@@ -59,7 +59,7 @@ impl Change {
     #[must_use]
     pub(super) fn preview(&self) -> String {
         match self {
-            Change::Secret(path, _) => format!("--- {} (root:{GROUP} {MODE:04o})\n(a secret)\n", path.display()),
+            Change::Secret(path, _) => format!("--- {} (root:{GROUP} 0640)\n(a secret)\n", path.display()),
             Change::Text(path, text) => format!("--- {}\n{text}", path.display()),
             Change::Remove(path) => format!("--- {} is deleted\n", path.display()),
         }
@@ -71,14 +71,13 @@ impl Change {
     /// The file cannot be written or deleted.
     pub(super) fn apply(&self) -> Result<()> {
         match self {
-            Change::Secret(path, secret) => replace(path, &format!("{}\n", secret.reveal()), false)?,
-            Change::Text(path, text) => replace(path, text, true)?,
-            Change::Remove(path) => match fs::remove_file(path) {
-                Err(error) if error.kind() != ErrorKind::NotFound => {
-                    return Err(error).with_context(|| format!("delete {}", path.display()));
-                }
-                _ => {}
-            },
+            Change::Secret(path, secret) => {
+                disk::replace(path, &format!("{}\n", secret.reveal()), Rights::private(group()?))?
+            }
+            Change::Text(path, text) => {
+                disk::replace(path, text, Rights::of(path).unwrap_or(Rights::private(group()?)))?
+            }
+            Change::Remove(path) => disk::remove(path)?,
         }
         let done = if matches!(self, Change::Remove(_)) { "deleted" } else { "wrote" };
         print(&format!("{done} {}\n", self.path().display()));
@@ -86,31 +85,8 @@ impl Change {
     }
 }
 
-/// Replaces a file atomically. With `keep`, an existing one keeps its owner and mode.
-fn replace(path: &Path, text: &str, keep: bool) -> Result<()> {
-    // The file may be a link, for instance into a folder under version control.
-    let path = &fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
-    let folder = path.parent().context("a file has a folder")?;
-    fs::create_dir_all(folder).with_context(|| format!("create {}", folder.display()))?;
-    let (owner, group, mode) = match fs::metadata(path) {
-        Ok(old) if keep => (old.uid(), old.gid(), old.mode() & 0o777),
-        _ => (0, group()?, MODE),
-    };
-    let new = path.with_extension("new");
-    let write = || {
-        let _ = fs::remove_file(&new);
-        let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&new)?;
-        fchown(&file, Some(owner), Some(group))?;
-        file.set_permissions(Permissions::from_mode(mode))?;
-        file.write_all(text.as_bytes())?;
-        file.sync_all()?;
-        fs::rename(&new, path)
-    };
-    write().with_context(|| format!("write {}", path.display()))
-}
-
 /// The group of the service, or that of root if there is none.
-fn group() -> Result<u32> {
+pub(super) fn group() -> Result<u32> {
     Ok(Group::from_name(GROUP).context("look up the group of the service")?.map_or(0, |group| group.gid.as_raw()))
 }
 
@@ -122,4 +98,47 @@ pub(super) fn new_token() -> Result<Secret> {
     let mut bytes = [0; 24];
     SystemRandom::new().fill(&mut bytes).ok().context("no random numbers for the token")?;
     Ok(Secret::new(BASE64_STANDARD.encode(bytes)))
+}
+
+/// What makes the configuration `new` of `old`: first the secrets, then the file that names them.
+///
+/// # Errors
+/// `new` has no target, or a mistake.
+pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) -> Result<(Vec<Change>, Edited)> {
+    if new.remote_targets().next().is_none() {
+        bail!("nothing was changed: no target for alerts was named. Discord, a mail server or ntfy is needed");
+    }
+    if let Some(complaint) = config::check(new, false).first() {
+        bail!("{complaint}");
+    }
+    let mut changes: Vec<Change> =
+        setup.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
+    for token in new.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
+        if !old.endpoint.bearer_token_files.iter().any(|file| Path::new(&file.to_string()) == token) && !token.exists()
+        {
+            changes.push(Change::Secret(token, new_token()?));
+        }
+    }
+    let text = disk::read(path)?;
+    let edited = edit(text.as_deref().unwrap_or(HEADER), old, new);
+    if text.as_ref() != Some(&edited.text) {
+        changes.push(Change::Text(path.to_owned(), edited.text.clone()));
+    }
+    Ok((changes, edited))
+}
+
+/// Says what only a person can change in the file.
+///
+/// # Errors
+/// There is something.
+pub(super) fn left_to_person(path: &Path, edited: &Edited) -> Result<()> {
+    for Left { line, wanted } in &edited.left {
+        let place = line.map_or_else(|| path.display().to_string(), |line| format!("{}:{line}", path.display()));
+        let text = if wanted.is_empty() { "This section is no longer needed, delete it.\n" } else { wanted };
+        print(&format!("\n{place} was edited by hand, so `setup` leaves it alone. It should contain:\n\n{text}"));
+    }
+    if !edited.left.is_empty() {
+        bail!("edit {}, then run `setup` again", path.display());
+    }
+    Ok(())
 }

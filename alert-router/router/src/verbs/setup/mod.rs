@@ -2,44 +2,35 @@
 //!
 //! [`questions`] makes the new configuration; each kind of target asks its own. [`files`] writes it, [`service`] restarts the
 //! router, and [`alertmanager`] says what Alertmanager needs. Nothing is written before all questions are answered.
+//!
+//! With the names of hosts, [`host`] sets up Prometheus, Alertmanager and Grafana on this machine too.
 
 mod alertmanager;
+mod disk;
 mod files;
+mod first_target;
+mod host;
 mod questions;
 mod servers;
 mod service;
+mod yaml;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 
 use anyhow::{Result, bail};
+use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::SecretFile;
-use gjallarhorn_service::{bounded, runtime};
 
 use super::cli::{Options, SetupOptions};
+pub use super::receiver::receiver;
 use super::{FAILED, WRONG, complain, print, send_test, serve};
-use crate::config::edit::{Edited, Left, edit, without_own_sections};
-use crate::config::{self, Config};
+use crate::config::Config;
+use crate::config::edit::{edit, without_own_sections};
 use crate::serve::reload::{DEFAULT_FILE, Source};
 use crate::targets::setup::Setup;
 use crate::terminal::ask_yes;
-pub use alertmanager::receiver;
-use files::Change;
-
-/// The first line of a new configuration file.
-const HEADER: &str = "# Written by `gjallarhorn-router setup`, which keeps what you change here.\n";
-/// The largest configuration file.
-const LIMIT_BYTES: usize = 1024 * 1024;
-
-const DID_NOT_RING: &str = "\
-If it did not ring, these are the usual reasons:
-- The channel is muted or set to \"Only @mentions\": long press on the channel, Notifications, All Messages.
-- Discord is open on a computer, and holds back what would go to the phone: User Settings, Notifications, Push Notification
-  Inactive Timeout, the shortest time.
-- The phone keeps Discord silent: Do not disturb or Focus, or its battery settings.
-Try again with: sudo gjallarhorn-router send-test
-More reasons: docs/discord.md in the manual (/usr/share/doc/gjallarhorn-router)
-";
+use files::{Change, HEADER};
 
 const LOGIN: &str = "
 Other machines can read the router's pages. To start a maintenance or close an alert there, a browser needs a code, once:
@@ -62,7 +53,19 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
             return WRONG.into();
         }
     };
-    let done = if flags.undo { undo(&path, &old, flags) } else { set_up(&path, &old, options, flags) };
+    let names_hosts = !flags.hosts.is_empty() || !flags.remove.is_empty();
+    let done = match (flags.undo, names_hosts) {
+        (true, true) => {
+            print(
+                "--undo takes back everything, so it takes no host. To remove one: sudo gjallarhorn-router setup --remove HOST\n",
+            );
+            return WRONG.into();
+        }
+        (true, false) if host::is_set_up(&path) => host::undo(&path, &old, flags),
+        (true, false) => undo(&path, &old, flags),
+        (false, true) => host::set_up(&path, &old, options, flags),
+        (false, false) => set_up(&path, &old, options, flags),
+    };
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
@@ -74,31 +77,13 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let (mut new, mut setup) = (old.clone(), Setup { asks: !flags.yes, secrets: Vec::new(), folder });
+    let (mut new, mut setup) = (old.clone(), Setup { asks: !flags.yes, secrets: Vec::new(), folder, typed: None });
     questions::ask_all(&mut new, &mut setup, options, flags)?;
-    if new.remote_targets().next().is_none() {
-        bail!("nothing was changed: no target for alerts was named. Discord, a mail server or ntfy is needed");
-    }
-    if let Some(complaint) = config::check(&new, false).first() {
-        bail!("{complaint}");
-    }
-    let mut changes: Vec<Change> =
-        setup.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
-    for token in new.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
-        if !old.endpoint.bearer_token_files.iter().any(|file| Path::new(&file.to_string()) == token) && !token.exists()
-        {
-            changes.push(Change::Secret(token, files::new_token()?));
-        }
-    }
-    let text = read(path)?;
-    let edited = edit(text.as_deref().unwrap_or(HEADER), old, &new);
-    if text.as_ref() != Some(&edited.text) {
-        changes.push(Change::Text(path.to_owned(), edited.text.clone()));
-    }
+    let (changes, edited) = files::changes(path, old, &new, &setup)?;
     if !carry_out(path, &changes, flags)? {
         return Ok(());
     }
-    left_to_person(path, &edited)?;
+    files::left_to_person(path, &edited)?;
     if flags.dry_run {
         print(&alertmanager::instructions(&new));
         return Ok(());
@@ -107,12 +92,14 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
     if new.login == Some(true) {
         print(LOGIN);
     }
-    print(&alertmanager::instructions(&new));
+    if !host::is_set_up(path) {
+        print(&alertmanager::instructions(&new));
+    }
     Ok(())
 }
 
 fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
-    let text = read(path)?.unwrap_or_default();
+    let text = disk::read(path)?.unwrap_or_default();
     let kept = without_own_sections(&text, old);
     let edited = edit(&text, old, &kept);
     let mut changes = Vec::new();
@@ -133,11 +120,6 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
         print("Remove the receiver `gjallarhorn` from alertmanager.yml, too.\n");
     }
     Ok(())
-}
-
-/// The text of the configuration file, if there is one.
-fn read(path: &Path) -> Result<Option<String>> {
-    Ok(if path.exists() { Some(bounded::read_text(path, LIMIT_BYTES)?) } else { None })
 }
 
 /// Changes the files and restarts the service. False if the person said no.
@@ -177,22 +159,6 @@ fn confirm(changes: &[&Change], has_service: bool) -> Result<bool> {
     ask_yes(&format!("Change them{restart}?"), true)
 }
 
-/// Says what only a person can change in the file.
-///
-/// # Errors
-/// There is something.
-fn left_to_person(path: &Path, edited: &Edited) -> Result<()> {
-    for Left { line, wanted } in &edited.left {
-        let place = line.map_or_else(|| path.display().to_string(), |line| format!("{}:{line}", path.display()));
-        let text = if wanted.is_empty() { "This section is no longer needed, delete it.\n" } else { wanted };
-        print(&format!("\n{place} was edited by hand, so `setup` leaves it alone. It should contain:\n\n{text}"));
-    }
-    if !edited.left.is_empty() {
-        bail!("edit {}, then run `setup` again", path.display());
-    }
-    Ok(())
-}
-
 /// Sends one message of each severity and asks whether the phone rang.
 fn ring(path: &Path, flags: &SetupOptions) -> Result<()> {
     let options = Options { config: Some(path.to_owned()), ..Options::default() };
@@ -205,7 +171,7 @@ fn ring(path: &Path, flags: &SetupOptions) -> Result<()> {
         bail!("{failed} test messages were not delivered");
     }
     if flags.yes || !ask_yes("Did your phone ring?", true)? {
-        print(DID_NOT_RING);
+        print(questions::DID_NOT_RING);
     }
     Ok(())
 }

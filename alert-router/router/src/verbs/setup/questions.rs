@@ -11,6 +11,21 @@ use crate::targets::setup::{Given, Setup};
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::{Options, SetupOptions};
 
+/// What to try if the phone was silent.
+pub(super) const DID_NOT_RING: &str = "\
+If it did not ring, these are the usual reasons:
+- The channel is muted or set to \"Only @mentions\": long press on the channel, Notifications, All Messages.
+- Discord is open on a computer, and holds back what would go to the phone: User Settings, Notifications, Push Notification
+  Inactive Timeout, the shortest time.
+- The phone keeps Discord silent: Do not disturb or Focus, or its battery settings.
+Try again with: sudo gjallarhorn-router send-test
+More reasons: docs/discord.md in the manual (/usr/share/doc/gjallarhorn-router)
+";
+
+const OPEN: &str = "\
+The buttons on your phone, a display on the wall and an Alertmanager elsewhere need to reach the router.
+May it be reached from another machine?";
+
 const HEARTBEAT: &str = "\
 A service outside your house, such as healthchecks.io, can tell you when this router is down: the router requests a URL
 there every minute, and the service alerts you when that stops.
@@ -25,11 +40,16 @@ pub(super) fn ask_all(config: &mut Config, setup: &mut Setup, options: &Options,
         print("Enter takes the answer in brackets. Nothing is changed before the last question.\n\n");
     }
     config.set_up_targets(&flags.target_flags(), setup)?;
-    listen(config, setup, options)?;
+    listen(config, setup, options, flags)?;
     servers::find_all(config, setup.asks)?;
     if is_reachable(config) {
         config.login.get_or_insert(true);
     }
+    ask_heartbeat(config, setup, flags)
+}
+
+/// Takes the heartbeat of the flag, or asks for one.
+pub(super) fn ask_heartbeat(config: &mut Config, setup: &mut Setup, flags: &SetupOptions) -> Result<()> {
     let (flag, is_set) = (flags.heartbeat_url_file.as_deref(), config.heartbeat.is_some());
     setup.secret(flag, HEARTBEAT, is_set, |setup, url| set_heartbeat(config, setup, url))
 }
@@ -55,12 +75,15 @@ fn set_heartbeat(config: &mut Config, setup: &mut Setup, url: &Given) -> Result<
 }
 
 /// Where the router listens. It always gets a token, so that other machines may reach it.
-fn listen(config: &mut Config, setup: &Setup, options: &Options) -> Result<()> {
+pub(super) fn listen(config: &mut Config, setup: &Setup, options: &Options, flags: &SetupOptions) -> Result<()> {
     let is_open = is_open(config);
     if !options.listen.is_empty() {
         config.listen.clone_from(&options.listen);
-    } else if setup.asks && ask_yes("Does Alertmanager run on another machine?", is_open)? != is_open {
+    } else if setup.asks && ask_yes(OPEN, is_open)? != is_open {
         config.listen = if is_open { Config::default().listen } else { vec![":19193".to_owned()] };
+    }
+    if let Some(url) = &flags.external_url {
+        config.external_url = Some(if url.contains("://") { url.clone() } else { format!("http://{url}") });
     }
     if let Some(folder) = &options.state_dir {
         config.state_dir.clone_from(folder);

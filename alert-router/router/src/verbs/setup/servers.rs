@@ -1,7 +1,5 @@
 //! The URLs of Prometheus, of Alertmanager and of the router itself. The links in messages and the page for the wall need them.
 
-use std::net::{Ipv4Addr, UdpSocket};
-
 use anyhow::{Result, bail};
 use gjallarhorn_client::Settings;
 use gjallarhorn_service::runtime;
@@ -11,7 +9,8 @@ use crate::config::{Access, Config};
 use crate::pages::access::is_open;
 use crate::secrets::Credentials;
 use crate::terminal::ask;
-use crate::verbs::{local, print};
+use crate::verbs::print;
+use crate::verbs::receiver::url;
 
 /// A server, its usual port, and a path that only it has.
 struct Server {
@@ -77,21 +76,4 @@ impl Server {
         }
         Ok(())
     }
-}
-
-/// The URL at which other machines reach the router, or this one if it listens only here.
-pub(super) fn url(config: &Config) -> String {
-    let local = format!("http://{}", local::address(config));
-    match outgoing_address().filter(|_| is_open(config)) {
-        Some(address) => local.replace("//127.0.0.1:", &format!("//{address}:")),
-        None => local,
-    }
-}
-
-/// This machine's address in its network: the one from which it would reach the internet. Nothing is sent.
-fn outgoing_address() -> Option<String> {
-    let socket = UdpSocket::bind((Ipv4Addr::UNSPECIFIED, 0)).ok()?;
-    // An address for documentation (RFC 5737).
-    socket.connect((Ipv4Addr::new(192, 0, 2, 1), 9)).ok()?;
-    Some(socket.local_addr().ok()?.ip().to_string())
 }

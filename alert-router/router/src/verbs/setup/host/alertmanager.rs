@@ -1,0 +1,139 @@
+//! What is added to `alertmanager.yml`: a receiver, and a first route that takes only the alerts of our rules.
+//!
+//! They are known by a label. Other people's rules have alerts of the same names, such as `Watchdog`, which must go where they went.
+
+use anyhow::{Context, Result};
+use yaml_serde::Value;
+
+use super::daemon::Daemon;
+use super::plan::{File, Reader};
+use crate::alerts::LABEL;
+use crate::terminal::print;
+use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
+
+const RECEIVER: &str = "gjallarhorn";
+/// As in `deploy/alertmanager/alertmanager.yml`.
+const GROUPING: &str =
+    "group_by: [alertname, instance, cluster]\ngroup_wait: 10s\ngroup_interval: 1m\nrepeat_interval: 4h";
+/// The alerts that the router cannot be relied on to deliver.
+const ABOUT_ROUTER: &str = "matchers: ['alertname=~\"RouterDown|AlertmanagerNotSending\"']";
+
+/// The configuration of Alertmanager while it is changed.
+#[derive(Debug)]
+pub(super) struct Configuration<'a> {
+    daemon: &'a Daemon,
+    pub(super) file: File,
+    /// As it was.
+    tree: Value,
+}
+
+impl<'a> Configuration<'a> {
+    pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
+        let file = File::shared(&daemon.file, Reader::Alertmanager, &daemon.check)?;
+        let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
+        Ok(Configuration { daemon, file, tree })
+    }
+
+    fn receiver(&self, name: &str) -> Option<&Value> {
+        items(&self.tree["receivers"]).iter().find(|receiver| receiver["name"] == name)
+    }
+
+    pub(super) fn has_receiver(&self) -> bool {
+        self.receiver(RECEIVER).is_some()
+    }
+
+    /// Adds the receiver for the router at `HOST:PORT`, unless there is one. Returns the file with the token, if it is ours.
+    pub(super) fn send_to(&mut self, router: &str, token: &str) -> Result<Option<File>> {
+        let path = self.daemon.beside("gjallarhorn-token");
+        let name = path.display().to_string();
+        let file =
+            File::secret(&path, Reader::Alertmanager, "Alertmanager's copy of the token", token, self.daemon.group)?;
+        if let Some(receiver) = self.receiver(RECEIVER) {
+            let reads = |webhook: &Value| webhook["http_config"]["authorization"]["credentials_file"] == name.as_str();
+            return Ok(items(&receiver["webhook_configs"]).iter().any(reads).then_some(file));
+        }
+        let receiver = format!(
+            "name: {RECEIVER}\nwebhook_configs:\n  - url: http://{router}/v1/alertmanager\n    \
+             http_config: {{authorization: {{credentials_file: {}}}}}",
+            quoted(&name)
+        );
+        self.file.edit(Edit::new(Action::Append, "receivers", receiver, "the router").known_by("name"))?;
+        Ok(Some(file))
+    }
+
+    /// Adds the routes, unless our alerts have one or all alerts go to the router.
+    pub(super) fn route(&mut self) -> Result<()> {
+        let root = self.tree["route"]["receiver"].as_str().unwrap_or_default().to_owned();
+        if root == RECEIVER || has_own_route(&self.tree["route"]) {
+            return Ok(());
+        }
+        // Debian's example sends everything to example.org.
+        let is_example = self.receiver(&root).is_none_or(|receiver| {
+            let mails = items(&receiver["email_configs"]);
+            root == "team-X-mails" && matches!(mails, [mail] if mail["to"] == "team-X+alerts@example.org")
+        });
+        let mut route = format!(
+            "matchers: ['{}=\"{}\"']\nreceiver: {RECEIVER}\n{GROUPING}\nroutes:\n  \
+             - {{matchers: ['alertname=\"Watchdog\"'], repeat_interval: 1m}}",
+            LABEL.0, LABEL.1
+        );
+        if !is_example {
+            route.push_str("\n  # The router cannot report its own failure, so these go to your receiver too.");
+            route.push_str(&format!(
+                "\n  - {{{ABOUT_ROUTER}, receiver: {}, continue: true}}\n  - {{{ABOUT_ROUTER}}}",
+                quoted(&root)
+            ));
+        }
+        self.file.edit(
+            Edit::new(Action::Prepend, "route.routes", route, "only the alerts of Gjallarhorn's rules")
+                .known_by("matchers"),
+        )?;
+        if is_example {
+            let rest = format!("receiver: {RECEIVER}\n{GROUPING}");
+            self.file.edit(Edit::new(
+                Action::Append,
+                "route.routes",
+                rest,
+                "all other alerts, instead of mails to example.org",
+            ))?;
+        }
+        Ok(())
+    }
+
+    /// Takes our alerts out of inhibitions by severity alone. By the one in Debian's example, a critical alert about one pool would
+    /// hide the warning about another pool on another host. Nor should ours hide somebody's own.
+    pub(super) fn exempt(&mut self) {
+        let matcher = format!("'{}!=\"{}\"'", LABEL.0, LABEL.1);
+        for (number, rule) in items(&self.tree["inhibit_rules"]).iter().enumerate() {
+            for (side, why) in [
+                ("source", "its alerts hide none of yours"),
+                ("target", "the router knows which of its alerts to hide"),
+            ] {
+                let key = |ending: &str| &rule[format!("{side}_{ending}")];
+                let pairs = [key("match"), key("match_re")].into_iter().filter_map(Value::as_mapping);
+                let older = pairs.flat_map(|pairs| pairs.keys().filter_map(Value::as_str));
+                let is_general = older.chain(texts(key("matchers")).flat_map(labels)).all(|label| label == "severity");
+                let path = format!("inhibit_rules.{number}.{side}_matchers");
+                if is_general && self.file.edit(Edit::new(Action::Append, &path, &matcher, why)).is_err() {
+                    print(&format!(
+                        "warning: inhibit rule {} of {} may hide alerts that it was not meant for, and shares its lines with another. \
+                         Add {matcher} to its `{side}_matchers`.\n",
+                        number + 1,
+                        self.daemon.file.display()
+                    ));
+                }
+            }
+        }
+    }
+}
+
+/// The labels that an item of `matchers` tests. It may contain several matchers.
+fn labels(matchers: &str) -> impl Iterator<Item = &str> {
+    let parts = matchers.trim_matches(['{', '}', ' ']).split(',');
+    parts.filter_map(|part| Some(part.split_once(['=', '!'])?.0.trim_matches([' ', '"'])))
+}
+
+fn has_own_route(route: &Value) -> bool {
+    let is_ours = |matcher: &str| matcher.replace([' ', '"'], "") == format!("{}={}", LABEL.0, LABEL.1);
+    texts(&route["matchers"]).any(is_ours) || items(&route["routes"]).iter().any(has_own_route)
+}

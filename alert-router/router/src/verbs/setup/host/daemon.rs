@@ -1,0 +1,224 @@
+//! The Prometheus and the Alertmanager of this machine. Their files and addresses are read from the flags of the running process, so
+//! it does not matter whether those come from `/etc/default`, a drop-in or a unit of the user.
+
+use std::fs;
+use std::os::unix::fs::MetadataExt as _;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, anyhow, bail};
+use gjallarhorn_service::bounded;
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
+use serde::de::DeserializeOwned;
+use url::Url;
+
+use super::network;
+use super::system::{Unit, until};
+use crate::config::{Access, Config};
+
+/// How many seconds a server may take to start, and to reload. A Raspberry Pi replays its log for a minute or two.
+const START: u64 = 180;
+const RELOAD: u64 = 60;
+
+/// What differs between the two.
+#[derive(Debug)]
+pub(super) struct Program {
+    pub(super) name: &'static str,
+    /// The names of its service, Debian's first.
+    pub(super) units: &'static [&'static str],
+    pub(super) package: &'static str,
+    pub(super) port: u16,
+    /// How its metrics, its file and its keys in `router.yaml` begin.
+    prefix: &'static str,
+    /// The command that checks its file.
+    check: &'static [&'static str],
+}
+
+pub(super) static PROMETHEUS: Program = Program {
+    name: "Prometheus",
+    units: &["prometheus.service"],
+    package: "prometheus",
+    port: 9090,
+    prefix: "prometheus",
+    check: &["promtool", "check", "config"],
+};
+
+pub(super) static ALERTMANAGER: Program = Program {
+    name: "Alertmanager",
+    units: &["prometheus-alertmanager.service", "alertmanager.service"],
+    package: "prometheus-alertmanager",
+    port: 9093,
+    prefix: "alertmanager",
+    check: &["amtool", "check-config"],
+};
+
+/// One of them.
+#[derive(Clone, Debug)]
+pub(super) struct Daemon {
+    pub(super) program: &'static Program,
+    /// Without a process only in a dry run.
+    pub(super) unit: Unit,
+    /// Its configuration file.
+    pub(super) file: PathBuf,
+    /// The command that checks such a file.
+    pub(super) check: Vec<String>,
+    /// The group that it runs as.
+    pub(super) group: u32,
+    /// Where this machine reaches it.
+    pub(super) url: String,
+    access: Access,
+}
+
+impl Daemon {
+    /// The running server, or else the one that Debian's package will be.
+    pub(super) fn find(program: &'static Program, config: &Config) -> Daemon {
+        let unit = Unit::find(program.units).unwrap_or(Unit { name: program.units[0], pid: None });
+        let process = PathBuf::from(format!("/proc/{}", unit.pid.unwrap_or(0)));
+        let line = bounded::read_text(&process.join("cmdline"), 1 << 20).unwrap_or_default();
+        let words: Vec<&str> = line.split('\0').collect();
+        let (exe, cwd) = (fs::read_link(process.join("exe")).ok(), fs::read_link(process.join("cwd")).ok());
+        let folder = exe.as_deref().and_then(Path::parent).unwrap_or(Path::new("/usr/bin"));
+        // Only Debian's builds look in /etc.
+        let usual = format!("{}{}.yml", if folder == "/usr/bin" { "/etc/prometheus/" } else { "" }, program.prefix);
+        let file = cwd.unwrap_or_else(|| "/".into()).join(flag(&words, "--config.file").unwrap_or(&usual));
+        let mut check: Vec<String> = program.check.iter().map(|word| (*word).to_owned()).collect();
+        if folder.join(&check[0]).exists() {
+            check[0] = folder.join(&check[0]).display().to_string();
+        }
+        let (named, access) = if program.port == PROMETHEUS.port {
+            (config.prometheus.as_slice(), &config.prometheus_access)
+        } else {
+            (&config.alertmanagers[..], &config.alertmanager_access)
+        };
+        let found = url(&words, program.port);
+        let is_same = |url: &&String| {
+            network::address(url)
+                .zip(network::address(&found))
+                .is_some_and(|(one, other)| network::is_same(&one, &other))
+        };
+        let url = named.iter().find(is_same).cloned().unwrap_or(found);
+        let group = fs::metadata(&process).map_or(0, |process| process.gid());
+        Daemon { program, unit, file, check, group, url, access: access.clone() }
+    }
+
+    /// The same, once it answers.
+    ///
+    /// # Errors
+    /// It does not run, or does not answer.
+    pub(super) fn ready(program: &'static Program, config: &Config) -> Result<Daemon> {
+        let mut last = anyhow!("it does not run");
+        let ended = until(START, || {
+            let daemon = Daemon::find(program, config);
+            if daemon.unit.pid.is_none() {
+                return Some(Err(daemon));
+            }
+            let Err(error) = daemon.get("/-/ready") else { return Some(Ok(daemon)) };
+            // Only a server that starts is worth the wait.
+            let is_final = error.to_string().contains("status 4");
+            last = error;
+            is_final.then_some(Err(daemon))
+        });
+        let (name, prefix) = (program.name, program.prefix);
+        match ended.unwrap_or_else(|| Err(Daemon::find(program, config))) {
+            Ok(daemon) => Ok(daemon),
+            Err(daemon) if daemon.unit.pid.is_none() => bail!("{name} does not run. {}", daemon.log()),
+            Err(daemon) => bail!(
+                "{name} does not answer: {last:#}. If it has TLS or a password, write its URL and `{prefix}_access` into router.yaml. {}",
+                daemon.log()
+            ),
+        }
+    }
+
+    /// `HOST:PORT`.
+    pub(super) fn address(&self) -> String {
+        network::address(&self.url).unwrap_or_default()
+    }
+
+    /// The path before those of its API, without a slash at the end.
+    pub(super) fn path(&self) -> String {
+        Url::parse(&self.url).map(|url| url.path().trim_end_matches('/').to_owned()).unwrap_or_default()
+    }
+
+    /// Whether it answers everybody, without TLS.
+    pub(super) fn is_plain(&self) -> bool {
+        self.url.starts_with("http://") && self.access.secret_files().next().is_none()
+    }
+
+    /// A file beside its configuration.
+    pub(super) fn beside(&self, name: &str) -> PathBuf {
+        self.file.with_file_name(name)
+    }
+
+    pub(super) fn log(&self) -> String {
+        format!("Its log: journalctl -u {} -n 20", self.unit.name)
+    }
+
+    pub(super) fn get(&self, path: &str) -> Result<String> {
+        network::get(&self.url, path, &self.access, 20)
+    }
+
+    pub(super) fn json<T: DeserializeOwned>(&self, path: &str) -> Result<T> {
+        serde_json::from_str(&self.get(path)?).with_context(|| format!("read the answer of {}{path}", self.url))
+    }
+
+    /// Makes it read its files, and waits for the result. `systemctl reload` would not, and not every unit has it.
+    ///
+    /// # Errors
+    /// It refuses them, or does not say.
+    pub(super) fn reload(&self) -> Result<()> {
+        let (name, prefix) = (self.program.name, self.program.prefix);
+        let state = || {
+            let page = self.get("/metrics").ok()?;
+            let value = |name| network::sample(&page, &format!("{prefix}_config_last_reload_{name}"));
+            Some((value("successful")? > 0.0, value("success_timestamp_seconds")?))
+        };
+        let (had_worked, before) = state().with_context(|| format!("{name} does not answer. {}", self.log()))?;
+        let pid =
+            Unit::find(&[self.unit.name]).and_then(|unit| unit.pid).with_context(|| format!("{name} does not run"))?;
+        kill(Pid::from_raw(pid), Signal::SIGHUP).with_context(|| format!("reload {name}"))?;
+        let result = until(RELOAD, || {
+            let (has_worked, time) = state()?;
+            (time > before || (had_worked && !has_worked)).then_some(has_worked)
+        });
+        if result != Some(true) {
+            bail!("{name} did not accept its configuration. {}", self.log());
+        }
+        Ok(())
+    }
+}
+
+/// The value of `--flag=VALUE` or `--flag VALUE`.
+fn flag<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
+    words.iter().enumerate().find_map(|(at, word)| match word.strip_prefix(name)? {
+        "" => words.get(at + 1).copied(),
+        rest => rest.strip_prefix('='),
+    })
+}
+
+/// The URL that follows from the flags.
+fn url(words: &[&str], port: u16) -> String {
+    let usual = format!(":{port}");
+    let listen = flag(words, "--web.listen-address").unwrap_or(&usual);
+    let (host, port) = listen.rsplit_once(':').unwrap_or_default();
+    let host = if matches!(host, "" | "0.0.0.0" | "[::]") { "127.0.0.1" } else { host };
+    let external = flag(words, "--web.external-url").and_then(|url| Url::parse(url).ok());
+    let path = flag(words, "--web.route-prefix").or(external.as_ref().map(Url::path)).unwrap_or_default();
+    format!("http://{host}:{port}/{}", path.trim_matches('/')).trim_end_matches('/').to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_url_follows_from_the_flags() {
+        for (flags, wanted) in [
+            ("", "http://127.0.0.1:9090"),
+            ("--web.listen-address=0.0.0.0:9091", "http://127.0.0.1:9091"),
+            ("--web.listen-address [::1]:1 --web.external-url https://a/b/", "http://[::1]:1/b"),
+            ("--web.external-url=https://a/b --web.route-prefix=/", "http://127.0.0.1:9090"),
+        ] {
+            assert_eq!(url(&flags.split(' ').collect::<Vec<_>>(), 9090), wanted);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! Addresses, and requests that block.
+
+use std::net::{IpAddr, ToSocketAddrs as _, UdpSocket};
+use std::time::Duration;
+
+use anyhow::{Result, bail};
+use gjallarhorn_client::Settings;
+use gjallarhorn_service::runtime;
+use url::Url;
+
+use crate::api::Api;
+use crate::config::Access;
+use crate::secrets::Credentials;
+
+/// The largest answer: some thousand targets or rules.
+const LIMIT_BYTES: usize = 32 << 20;
+
+/// The text of a page, within so many seconds.
+///
+/// # Errors
+/// There is no answer, or not with the status 200.
+pub(super) fn get(url: &str, path: &str, access: &Access, seconds: u64) -> Result<String> {
+    let secrets: Vec<_> = access.secret_files().collect();
+    let credentials = Credentials::read(&secrets, access.extra_root_file.as_deref().as_slice())?;
+    let limits = Settings { body_limit: LIMIT_BYTES, deadline: Duration::from_secs(seconds), ..Settings::default() };
+    let server = Api::new(url, access, &credentials, limits)?;
+    let response = runtime::block_on(async { anyhow::Ok(server.get(path).await) })??;
+    if response.status != 200 {
+        bail!("{url}{path} answers with status {}", response.status);
+    }
+    Ok(String::from_utf8_lossy(&response.body).into_owned())
+}
+
+/// The value of a sample without labels on a page of metrics.
+pub(super) fn sample(page: &str, name: &str) -> Option<f64> {
+    page.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
+}
+
+/// `HOST:PORT` of a URL.
+pub(super) fn address(url: &str) -> Option<String> {
+    let url = Url::parse(url).ok()?;
+    Some(format!("{}:{}", url.host_str()?, url.port_or_known_default()?))
+}
+
+/// `HOST:PORT` with another port.
+pub(super) fn with_port(address: &str, port: u16) -> String {
+    format!("{}:{port}", address.rsplit_once(':').map_or(address, |(host, _)| host))
+}
+
+fn resolved(address: &str) -> Vec<IpAddr> {
+    address.to_socket_addrs().into_iter().flatten().map(|found| found.ip()).collect()
+}
+
+/// Whether `HOST:PORT` is on this machine.
+pub(super) fn is_local(address: &str) -> bool {
+    resolved(address).into_iter().any(|ip| ip.is_loopback() || UdpSocket::bind((ip, 0)).is_ok())
+}
+
+/// Whether two `HOST:PORT` lead to the same server.
+pub(super) fn is_same(one: &str, other: &str) -> bool {
+    let share_address = || {
+        let others = resolved(other);
+        resolved(one).iter().any(|ip| others.contains(ip))
+    };
+    one.rsplit(':').next() == other.rsplit(':').next()
+        && (one.eq_ignore_ascii_case(other) || (is_local(one) && is_local(other)) || share_address())
+}

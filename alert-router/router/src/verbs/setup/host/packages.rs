@@ -1,0 +1,108 @@
+//! Offers to install and start what is missing of Prometheus, Alertmanager and node_exporter.
+
+use std::path::Path;
+
+use anyhow::{Result, bail};
+
+use super::daemon::{ALERTMANAGER, PROMETHEUS};
+use super::network;
+use super::system::{Unit, run, systemctl};
+use crate::config::{Access, Config};
+use crate::terminal::{ask_yes, print};
+use crate::verbs::cli::SetupOptions;
+
+/// What to read if this machine is not as `setup` needs it.
+pub(super) const BY_HAND: &str =
+    "Run `setup` without hosts, and see \"By hand\" in docs/install.md (/usr/share/doc/gjallarhorn-router)";
+const NODE_EXPORTER: &str = "prometheus-node-exporter";
+
+/// What is missing.
+#[derive(Debug, Default)]
+pub(super) struct Missing {
+    packages: Vec<&'static str>,
+    stopped: Vec<&'static str>,
+}
+
+impl Missing {
+    /// `offers_all`: node_exporter too, which is not needed.
+    ///
+    /// # Errors
+    /// One of the servers is not a service of this machine, but there is one.
+    pub(super) fn find(config: &Config, offers_all: bool) -> Result<Missing> {
+        let mut missing = Missing::default();
+        for (program, named) in
+            [(&PROMETHEUS, config.prometheus.as_slice()), (&ALERTMANAGER, &config.alertmanagers[..])]
+        {
+            let name = program.name;
+            let is_here = |url: &String| network::address(url).is_some_and(|address| network::is_local(&address));
+            if !named.is_empty() && !named.iter().any(is_here) {
+                bail!("nothing was changed: router.yaml names the {name} of another machine. {BY_HAND}");
+            }
+            match Unit::find(program.units) {
+                Some(Unit { pid: Some(_), .. }) => {}
+                _ if answers(program.port, "/-/healthy") => bail!(
+                    "nothing was changed: port {} is in use, but not by {}. If that is a {name} in a container, its files are not \
+                     known here. {BY_HAND}",
+                    program.port,
+                    program.units.join(" or ")
+                ),
+                Some(unit) => missing.stopped.push(unit.name),
+                None => missing.packages.push(program.package),
+            }
+        }
+        let has_apt = Path::new("/usr/bin/apt-get").exists();
+        if !missing.packages.is_empty() && !has_apt {
+            bail!(
+                "nothing was changed: this machine has no apt. Install {}, and run this again",
+                missing.packages.join(" and ")
+            );
+        }
+        let units = ["prometheus-node-exporter.service", "node_exporter.service", "node-exporter.service"];
+        if offers_all && has_apt && Unit::find(&units).is_none() && !answers(9100, "/") {
+            missing.packages.push(NODE_EXPORTER);
+        }
+        Ok(missing)
+    }
+
+    /// Whether Prometheus will be a new one.
+    pub(super) fn has_prometheus(&self) -> bool {
+        self.packages.contains(&PROMETHEUS.package)
+    }
+
+    /// Asks, installs and starts. Returns the packages that it has installed.
+    ///
+    /// # Errors
+    /// The person declines what is needed, or a command fails.
+    pub(super) fn provide(&self, flags: &SetupOptions) -> Result<&[&'static str]> {
+        let install = (!self.packages.is_empty()).then(|| format!("install {} with apt", self.packages.join(", ")));
+        let start = (!self.stopped.is_empty()).then(|| format!("enable and start {}", self.stopped.join(", ")));
+        let what = install.into_iter().chain(start).collect::<Vec<_>>().join(", and ");
+        if what.is_empty() {
+            return Ok(&[]);
+        } else if flags.dry_run {
+            print(&format!("\nIt would {what}.\n"));
+            return Ok(&[]);
+        } else if !flags.yes && !ask_yes(&format!("\nMay setup {what}?"), true)? {
+            if self.stopped.is_empty() && self.packages == [NODE_EXPORTER] {
+                return Ok(&[]);
+            }
+            bail!("nothing was changed. It needs a running Prometheus and Alertmanager on this machine");
+        }
+        if !self.packages.is_empty() {
+            print(&format!("Installing {}. This takes a minute or two.\n", self.packages.join(", ")));
+            // A third party's source that is out of order does not matter.
+            let _ = run(600, &["apt-get", "update"]);
+            // What they recommend includes ipmitool, whose service fails on a machine without IPMI.
+            let options =
+                ["-o", "DPkg::Lock::Timeout=300", "-o", "DPkg::Options::=--force-confold", "--no-install-recommends"];
+            run(3600, &[&["apt-get", "install", "--yes"], &options[..], &self.packages].concat())?;
+        }
+        let units = self.packages.iter().chain(&self.stopped).copied();
+        systemctl(&["enable", "--now"].into_iter().chain(units).collect::<Vec<_>>())?;
+        Ok(&self.packages)
+    }
+}
+
+fn answers(port: u16, path: &str) -> bool {
+    network::get(&format!("http://127.0.0.1:{port}"), path, &Access::default(), 5).is_ok()
+}

@@ -1,0 +1,202 @@
+//! What is added to `prometheus.yml`: the rules, a job for each list of targets, and the Alertmanager.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use anyhow::{Context, Result, bail};
+use serde::Deserialize;
+use yaml_serde::Value;
+
+use super::daemon::Daemon;
+use super::network;
+use super::plan::{File, Kind, Reader};
+use super::system::hostname;
+use super::targets::{List, Targets};
+use crate::alerts::{self, FOLDER};
+use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
+
+/// The rules of the exporter's package, which have no settings.
+const PACKAGED: &str = "/usr/share/gjallarhorn-exporter/rules";
+
+/// The answer of its API.
+#[derive(Debug, Default, Deserialize)]
+pub(super) struct Answer {
+    pub(super) data: Data,
+}
+
+/// The fields of all answers that are read.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct Data {
+    pub(super) active_targets: Vec<Target>,
+    active_alertmanagers: Vec<BTreeMap<String, String>>,
+    groups: Vec<Group>,
+}
+
+/// A scraped page.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct Target {
+    scrape_pool: String,
+    pub(super) scrape_url: String,
+    pub(super) health: String,
+    pub(super) last_error: String,
+}
+
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+struct Group {
+    name: String,
+    file: String,
+}
+
+/// The configuration of Prometheus while it is changed.
+#[derive(Debug)]
+pub(super) struct Configuration<'a> {
+    daemon: &'a Daemon,
+    pub(super) file: File,
+    /// As it was.
+    tree: Value,
+}
+
+impl<'a> Configuration<'a> {
+    pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
+        let file = File::shared(&daemon.file, Reader::Prometheus, &daemon.check)?;
+        let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
+        Ok(Configuration { daemon, file, tree })
+    }
+
+    /// Nothing if it is not installed yet.
+    fn ask(&self, path: &str) -> Result<Data> {
+        Ok(if self.daemon.unit.pid.is_some() { self.daemon.json::<Answer>(path)?.data } else { Data::default() })
+    }
+
+    fn jobs(&self) -> impl Iterator<Item = (&str, &Value)> {
+        items(&self.tree["scrape_configs"]).iter().filter_map(|job| Some((job["job_name"].as_str()?, job)))
+    }
+
+    /// The job that reads a list, whatever a person has renamed it to.
+    fn job_of(&self, list: &List) -> Option<&str> {
+        let reads = |source: &Value| texts(&source["files"]).any(|file| self.daemon.beside(file) == list.path);
+        self.jobs().find(|(_, job)| items(&job["file_sd_configs"]).iter().any(reads)).map(|(name, _)| name)
+    }
+
+    /// The job and address of everything that the other jobs scrape. The file has what Prometheus lists only some seconds after a start.
+    pub(super) fn foreign_targets(&self, own: &Targets) -> Result<Vec<(String, String)>> {
+        let active = self.ask("/api/v1/targets?state=active")?.active_targets.into_iter();
+        let mut all: Vec<_> =
+            active.filter_map(|one| Some((one.scrape_pool, network::address(&one.scrape_url)?))).collect();
+        for (name, job) in self.jobs() {
+            // Other relabelling may make the targets those of a probe.
+            if !items(&job["relabel_configs"]).iter().any(|rule| rule["target_label"] == "__address__") {
+                all.extend(static_targets(job).map(|target| (name.to_owned(), target.to_owned())));
+            }
+        }
+        let own: Vec<&str> = own.lists().into_iter().filter_map(|list| self.job_of(list)).collect();
+        all.retain(|(job, _)| !own.contains(&job.as_str()));
+        Ok(all)
+    }
+
+    /// Makes it load our folder, and not the same rules from the package too.
+    pub(super) fn load_rules(&mut self) -> Result<()> {
+        let is_in = |file: &str, folder: &str| Path::new(file).parent() == Some(Path::new(folder));
+        let groups = self.ask("/api/v1/rules?exclude_alerts=true")?.groups;
+        let is_copy = |file: &str| !is_in(file, FOLDER) && !is_in(file, PACKAGED);
+        if let Some(copy) = groups.iter().find(|group| group.name == "gjallarhorn-watching" && is_copy(&group.file)) {
+            bail!(
+                "Prometheus has a copy of Gjallarhorn's rules, such as {}, so every alert would come twice. Remove it from \
+                 `rule_files`, reload Prometheus, and run this again. Thresholds of your own go into {}",
+                copy.file,
+                alerts::SETTINGS
+            );
+        }
+        let files: Vec<&str> = texts(&self.tree["rule_files"]).collect();
+        if !files.iter().any(|file| is_in(file, FOLDER)) {
+            let why = format!("the alert rules. Change them in {}", alerts::SETTINGS);
+            self.file.edit(Edit::new(Action::Append, "rule_files", format!("{FOLDER}/*.yaml"), &why))?;
+        }
+        let mut packaged = files.iter().filter(|file| is_in(file, PACKAGED));
+        packaged.try_for_each(|file| {
+            self.file.edit(Edit::new(Action::Remove, "rule_files", quoted(file), "put back by --undo"))
+        })
+    }
+
+    /// Whether a list has a job.
+    pub(super) fn scrapes(&self, list: &List) -> bool {
+        self.job_of(list).is_some()
+    }
+
+    /// Adds the job of a list. The label `job` is in the list, so the name only has to be free.
+    pub(super) fn scrape(&mut self, list: &List, foreign: &[(String, String)]) -> Result<()> {
+        let is_taken = self.jobs().any(|(name, _)| name == list.job) || foreign.iter().any(|(job, _)| job == list.job);
+        let name = format!("{}{}", list.job, if is_taken { "-setup" } else { "" });
+        let interval = self.tree["global"]["scrape_interval"].as_str().unwrap_or("1m");
+        let is_often = matches!(interval, "1m" | "2m")
+            || interval
+                .strip_suffix('s')
+                .and_then(|number| number.parse().ok())
+                .is_some_and(|seconds: u32| seconds <= 120);
+        // The rules need a sample every two minutes.
+        let interval = if is_often { "" } else { "\nscrape_interval: 1m" };
+        let job = format!(
+            "job_name: {name}{interval}\nfile_sd_configs:\n  - files: [{}]",
+            quoted(&list.path.display().to_string())
+        );
+        self.file.edit(Edit::new(Action::Append, "scrape_configs", job, list.about).known_by("job_name"))
+    }
+
+    /// Makes it send its alerts to this Alertmanager, unless it does.
+    pub(super) fn send_to(&mut self, alertmanager: &Daemon) -> Result<()> {
+        let active = self.ask("/api/v1/alertmanagers")?.active_alertmanagers;
+        let written = items(&self.tree["alerting"]["alertmanagers"]);
+        // The running server may still know one that is no longer in the file.
+        let discovers = written.iter().any(|one| one["static_configs"].is_null());
+        let mut known: Vec<String> =
+            active.iter().filter(|_| discovers).filter_map(|one| network::address(one.get("url")?)).collect();
+        known.extend(written.iter().flat_map(static_targets).map(str::to_owned));
+        let (address, path) = (alertmanager.address(), alertmanager.path());
+        if known.iter().any(|known| network::is_same(known, &address)) {
+            return Ok(());
+        } else if !alertmanager.is_plain() {
+            bail!(
+                "Prometheus does not send to {}, which needs TLS or a password. Add it to `alerting`, and run this again",
+                alertmanager.url
+            );
+        }
+        let prefix = if path.is_empty() { path } else { format!("\npath_prefix: {}", quoted(&path)) };
+        let item = format!("static_configs:\n  - targets: [{}]{prefix}", quoted(&address));
+        self.file.edit(Edit::new(Action::Append, "alerting.alertmanagers", item, "the Alertmanager of this machine"))
+    }
+
+    /// Messages about Debian's two jobs would begin with "localhost". Only for a new Prometheus, because it renames their series.
+    pub(super) fn name_this_machine(&mut self) -> Result<()> {
+        let rule = format!("{{target_label: instance, replacement: {}}}", quoted(&hostname()));
+        for (number, job) in items(&self.tree["scrape_configs"]).iter().enumerate() {
+            let is_debians =
+                matches!(static_targets(job).collect::<Vec<_>>()[..], ["localhost:9090" | "localhost:9100"]);
+            if is_debians && job["relabel_configs"].is_null() {
+                let path = format!("scrape_configs.{number}.relabel_configs");
+                self.file.edit(Edit::new(Action::Append, &path, &rule, "messages begin with this name"))?;
+            }
+        }
+        Ok(())
+    }
+}
+
+fn static_targets(section: &Value) -> impl Iterator<Item = &str> {
+    items(&section["static_configs"]).iter().flat_map(|group| texts(&group["targets"]))
+}
+
+/// The rule files for the settings in this file.
+pub(super) fn rules(settings: &Path) -> Result<Vec<File>> {
+    let file = |rules: alerts::RuleFile| {
+        File::new(
+            &Path::new(FOLDER).join(rules.name),
+            Kind::Generated,
+            Reader::Prometheus,
+            "the alert rules",
+            Some(rules.text),
+        )
+    };
+    alerts::rule_files(settings)?.into_iter().map(file).collect()
+}

@@ -1,0 +1,81 @@
+//! The router's part: a target, an address that phones reach, and the two servers.
+
+use std::path::Path;
+
+use anyhow::{Context, Result};
+use gjallarhorn_service::secret::{Secret, environment};
+
+use super::daemon::Daemon;
+use super::plan::{File, Kind, Reader};
+use super::system::hostname;
+use crate::config::Config;
+use crate::pages::access::{is_open, is_reachable};
+use crate::targets::setup::Setup;
+use crate::verbs::cli::{Options, SetupOptions};
+use crate::verbs::receiver;
+use crate::verbs::setup::disk::Rights;
+use crate::verbs::setup::files::{self, Change};
+use crate::verbs::setup::{first_target, questions};
+
+/// The new configuration, and its new secrets. Asks only if there is no target at all.
+pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<(Config, Setup)> {
+    let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
+    let (mut new, mut setup) = (old.clone(), Setup { asks: false, secrets: Vec::new(), folder, typed: None });
+    new.set_up_targets(&flags.target_flags(), &mut setup)?;
+    if new.remote_targets().next().is_none() && !flags.yes {
+        first_target::ask_until_set(&mut new, &mut setup)?;
+    }
+    questions::ask_heartbeat(&mut new, &mut setup, flags)?;
+    questions::listen(&mut new, &setup, options, flags)?;
+    // The buttons of a message and the wall are used from other machines. With an `external_url`, there may be a proxy for that.
+    if options.listen.is_empty() && !is_reachable(old) {
+        let port = new.listen.first().and_then(|address| address.rsplit(':').next()).unwrap_or("19193");
+        new.listen = vec![format!(":{port}")];
+    }
+    if new.external_url.is_none() && is_open(&new) {
+        new.external_url = Some(receiver::url(&new).replace("//127.0.0.1:", &format!("//{}:", hostname())));
+    }
+    if is_reachable(&new) && !is_reachable(old) {
+        new.login.get_or_insert(true);
+    }
+    // Before anything is installed.
+    let (_, edited) = files::changes(path, old, &new, &setup)?;
+    files::left_to_person(path, &edited)?;
+    Ok((new, setup))
+}
+
+/// Tells the router where the servers are.
+pub(super) fn connect(config: &mut Config, prometheus: &Daemon, alertmanager: &Daemon) {
+    config.prometheus = Some(prometheus.url.clone());
+    if !config.alertmanagers.contains(&alertmanager.url) {
+        config.alertmanagers.push(alertmanager.url.clone());
+    }
+}
+
+/// The router's files, and the token that Alertmanager needs.
+pub(super) fn files(path: &Path, old: &Config, new: &Config, setup: &Setup) -> Result<(Vec<File>, Secret)> {
+    let (changes, edited) = files::changes(path, old, new, setup)?;
+    files::left_to_person(path, &edited)?;
+    let token_file = new.endpoint.bearer_token_files.first().context("the router has no token")?;
+    let (group, mut token, mut all) = (files::group()?, None, Vec::new());
+    for change in changes {
+        all.push(match change {
+            Change::Secret(path, secret) if path == Path::new(&token_file.to_string()) => File::secret(
+                &path,
+                Reader::Router,
+                "the token with which alerts are sent to the router",
+                token.insert(secret).reveal(),
+                group,
+            )?,
+            Change::Secret(path, secret) => {
+                File::secret(&path, Reader::Router, "the secret that you gave", secret.reveal(), group)?
+            }
+            Change::Text(path, text) => {
+                let file = File::new(&path, Kind::Shared, Reader::Router, "the router's configuration", Some(text))?;
+                File { rights: Rights::of(&path).unwrap_or(Rights::private(group)), ..file }
+            }
+            Change::Remove(path) => File::new(&path, Kind::Secret, Reader::Router, "", None)?,
+        });
+    }
+    Ok((all, token.map_or_else(|| token_file.read(&environment), Ok)?))
+}

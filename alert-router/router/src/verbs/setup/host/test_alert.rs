@@ -1,0 +1,169 @@
+//! Sends an alert from a rule of Prometheus to the phone, and watches it pass each program.
+//!
+//! The rule contains the time at which it stops to fire, so the alert also ends if `setup` is killed.
+
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Result, bail};
+use gjallarhorn_service::Timestamp;
+use serde_json::Value;
+
+use super::daemon::Daemon;
+use super::plan::{File, Kind, Reader};
+use super::system::{hostname, until};
+use crate::alerts::{FOLDER, LABEL};
+use crate::config::Config;
+use crate::ledger::history::{Episode, episodes};
+use crate::terminal::print;
+use crate::verbs::setup::disk::{self, Rights};
+use crate::verbs::setup::yaml::quoted;
+
+const NAME: &str = "GjallarhornTest";
+/// For how many seconds it fires at most.
+const LIFETIME: u64 = 600;
+/// For some seconds after a reload, Prometheus knows no Alertmanager. What it sends then, it repeats only a minute later.
+const AFTER_RELOAD: u64 = 8;
+/// The longest wait for one step, in seconds.
+const STEP: u64 = 150;
+
+fn path() -> PathBuf {
+    Path::new(FOLDER).join("setup-test.yaml")
+}
+
+/// Deletes the rule of a run that was killed.
+pub(super) fn leftover() -> Result<File> {
+    disk::remove_drafts(&path());
+    File::new(&path(), Kind::Generated, Reader::Prometheus, "an earlier test alert", None)
+}
+
+/// One test.
+#[derive(Debug)]
+pub(super) struct Test<'a> {
+    prometheus: &'a Daemon,
+    alertmanager: &'a Daemon,
+    config: &'a Config,
+    /// Unix seconds.
+    began: u64,
+}
+
+impl<'a> Test<'a> {
+    /// Prints a line for each step.
+    ///
+    /// # Errors
+    /// The alert does not get further; the error says where to look.
+    pub(super) fn run(prometheus: &'a Daemon, alertmanager: &'a Daemon, config: &'a Config) -> Result<()> {
+        print("\nA test alert goes from Prometheus to your phone. This takes about a minute.\n");
+        let test = Test { prometheus, alertmanager, config, began: now() };
+        let arrived = test.fire_until(test.began + LIFETIME).and_then(|()| test.follow());
+        // The alert of a rule that is removed would expire, and look like one without data.
+        let ended = test.fire_until(now() + AFTER_RELOAD).map(|()| until(STEP, || (!test.fires()).then_some(())));
+        let removed = disk::remove(&path()).and_then(|()| prometheus.reload());
+        arrived.and(ended).and(removed)?;
+        print("  The test alert has ended. Its message will say so in a minute or two.\n");
+        Ok(())
+    }
+
+    /// Its own group in Alertmanager and the router, so that it rings while an earlier test is still open.
+    fn instance(&self) -> String {
+        format!("{}:{}", hostname(), self.began % 65_536)
+    }
+
+    fn fire_until(&self, end: u64) -> Result<()> {
+        let host = hostname();
+        let rule = format!(
+            "# The test alert of `gjallarhorn-router setup`. This file may be deleted.
+groups:
+  - name: gjallarhorn-test
+    interval: 2s
+    rules:
+      - alert: {NAME}
+        expr: vector(time()) < {end}
+        for: {AFTER_RELOAD}s
+        labels: {{severity: critical, instance: {}, {}: {}}}
+        annotations:
+          summary: {}
+          over: {}
+          description: It came the way of every alert, through Prometheus, Alertmanager and the router.
+          action: Nothing. It ends by itself.
+",
+            quoted(&self.instance()),
+            LABEL.0,
+            LABEL.1,
+            quoted(&format!("{host}: test alert from setup. Nothing is wrong")),
+            quoted(&format!("{host}: test alert ended")),
+        );
+        disk::replace(&path(), &rule, Rights::PUBLIC)?;
+        self.prometheus.reload()
+    }
+
+    fn is_ours(&self, alert: &Value) -> bool {
+        alert["labels"]["alertname"] == NAME && alert["labels"]["instance"] == self.instance()
+    }
+
+    fn fires(&self) -> bool {
+        let answer: Value = self.prometheus.json("/api/v1/alerts").unwrap_or_default();
+        answer["data"]["alerts"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .any(|alert| self.is_ours(alert) && alert["state"] == "firing")
+    }
+
+    fn follow(&self) -> Result<()> {
+        let Test { prometheus, alertmanager, .. } = self;
+        until(STEP, || self.fires().then_some(()))
+            .with_context(|| format!("Prometheus does not fire it. {}", prometheus.log()))?;
+        print("  1/4 Prometheus fires it\n");
+
+        let path = format!("/api/v2/alerts?filter=alertname%3D%22{NAME}%22");
+        let alert =
+            until(STEP, || alertmanager.json::<Vec<Value>>(&path).ok()?.into_iter().find(|alert| self.is_ours(alert)));
+        let alert = alert.with_context(|| {
+            format!(
+                "it does not get to Alertmanager. See `alerting` in {}. {}",
+                prometheus.file.display(),
+                prometheus.log()
+            )
+        })?;
+        let receivers: Vec<&str> =
+            alert["receivers"].as_array().into_iter().flatten().filter_map(|one| one["name"].as_str()).collect();
+        let receivers = receivers.join(", ");
+        if alert["status"]["state"] == "suppressed" {
+            bail!("Alertmanager has it, but a silence or an inhibit rule holds it back. See: amtool silence query");
+        }
+        print(&format!("  2/4 Alertmanager has it, for the receiver {receivers}\n"));
+
+        until(STEP, || self.episode()).with_context(|| {
+            format!(
+                "the receiver `{receivers}` does not send it to the router. See its URL and token. {}",
+                alertmanager.log()
+            )
+        })?;
+        print("  3/4 the router has it\n");
+
+        let explain = format!("See: sudo gjallarhorn-router explain {NAME}");
+        let is_answered = |one: &Episode| {
+            !one.messages.is_empty() && !one.messages.iter().any(|one| one.text.contains(", no answer yet"))
+        };
+        let episode = until(STEP, || self.episode().filter(is_answered));
+        let messages = episode.with_context(|| format!("the router does not send it. {explain}"))?.messages;
+        if let Some(failed) = messages.iter().find(|message| message.text.contains(", failed (")) {
+            bail!("{}. {explain}", failed.text);
+        }
+        let targets: Vec<&str> = messages.iter().filter_map(|message| message.text.split(':').next()).collect();
+        print(&format!("  4/4 delivered to {}\n", targets.join(", ")));
+        Ok(())
+    }
+
+    fn episode(&self) -> Option<Episode> {
+        let is_new = |episode: &Episode| episode.at_ms.unsigned_abs() / 1000 >= self.began + AFTER_RELOAD;
+        episodes(&self.config.state_dir, i64::MAX, 50)
+            .ok()?
+            .into_iter()
+            .find(|episode| episode.alerts.contains(NAME) && is_new(episode))
+    }
+}
+
+fn now() -> u64 {
+    Timestamp::now().unix.as_secs()
+}

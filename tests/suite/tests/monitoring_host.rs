@@ -1,0 +1,84 @@
+//! `gjallarhorn-router setup HOST...` on Debian hosts with a real systemd, with the packages of `make package`.
+
+#![expect(clippy::print_stdout, reason = "the commands and their output are the transcript of an installation")]
+
+mod existing;
+mod fresh;
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_rig::debian::{self, Debian, NETWORK, TIMEOUT};
+use gjallarhorn_rig::discord::{Limits, Message, Peer};
+use gjallarhorn_rig::namespaces::Namespaces;
+use gjallarhorn_rig::wait::until;
+
+use crate::installed::packages;
+
+/// The hosts of the README. The first one monitors the others.
+const NAMES: [&str; 4] = ["pi-1", "odin", "pi-2", "pi-3"];
+
+/// Fresh hosts that know each other's names and have the folder `dist`.
+struct Home {
+    /// On the loopback interface of the first host.
+    discord: Peer,
+    hosts: Vec<Debian>,
+    /// Where the phone and the display are.
+    switch: Namespaces,
+}
+
+impl Home {
+    fn boot(suite: &str, count: usize) -> Result<Home> {
+        let (switch, mut hosts) = (debian::switch()?, Vec::new());
+        for (number, name) in (2..).zip(&NAMES[..count]) {
+            let host = Debian::boot(suite, name, number, &switch)?;
+            for (number, other) in (2..).zip(NAMES).filter(|(_, other)| other != name) {
+                host.shell(&format!("echo {NETWORK}.{number} {other} >>/etc/hosts"))?;
+            }
+            packages("amd64")?.iter().try_for_each(|package| host.put(package, "/root/dist"))?;
+            hosts.push(host);
+        }
+        // Alertmanager and `setup` find the address of their machine by it. The switch forwards nothing.
+        hosts[0].shell(&format!("ip route add default via {NETWORK}.1"))?;
+        Ok(Home { discord: hosts[0].beside(|| Peer::start(Limits::documented()))?, hosts, switch })
+    }
+
+    /// The monitoring host.
+    fn first(&self) -> &Debian {
+        &self.hosts[0]
+    }
+
+    /// Runs a command on the monitoring host, and prints it with its output. Returns the exit code too.
+    fn tries(&self, command: &str) -> Result<(Option<i32>, String)> {
+        let mut running = self.first().program(&format!("{command} 2>&1")).start()?;
+        let (code, output) = (running.ended(TIMEOUT)?.code(), running.log());
+        println!("# {command}\n{output}");
+        ensure!(!output.contains("planted") && !output.contains(&self.discord.token()), "a secret was printed");
+        Ok((code, output))
+    }
+
+    /// The same for one that must end with this code and print these words.
+    fn says(&self, command: &str, code: i32, parts: &[&str]) -> Result<String> {
+        let (found, output) = self.tries(command)?;
+        ensure!(found == Some(code), "{command} ended with {found:?}:\n{output}");
+        parts.iter().try_for_each(|part| {
+            output.contains(part).then_some(()).with_context(|| format!("no `{part}` in\n{output}"))
+        })?;
+        Ok(output)
+    }
+
+    /// Waits until the output of a command on the monitoring host is as wanted.
+    fn until(&self, command: &str, is_wanted: impl Fn(&str) -> bool) -> Result<String> {
+        let mut last = String::new();
+        let found = until(command, Duration::from_secs(240), || {
+            last = self.first().shell(command).unwrap_or_else(|error| format!("{error:#}"));
+            is_wanted(&last).then_some(()).or_else(|| self.first().shell("sleep 1").ok().and(None))
+        });
+        found.with_context(|| last.clone()).map(|()| last)
+    }
+
+    fn tests_that_rang(&self) -> usize {
+        let is_test = |message: &Message| message.rang() && message.first_content().starts_with("🔴 pi-1: test alert");
+        self.discord.messages().into_iter().filter(is_test).count()
+    }
+}

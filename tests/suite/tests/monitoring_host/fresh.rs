@@ -1,0 +1,117 @@
+//! A newcomer with four fresh hosts follows the README.
+
+use std::time::Duration;
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_rig::debian::{Debian, NETWORK, TIMEOUT};
+use gjallarhorn_rig::terminal::Terminal;
+use gjallarhorn_rig::wait::{never, until};
+
+use super::Home;
+use crate::installed::readme_blocks;
+
+const SCRAPED: &str = "promtool query instant http://127.0.0.1:9090 'up{job=\"gjallarhorn-exporter\"} == 1'";
+
+#[test]
+#[ignore = "needs root and `make package`, and waits for 15 minutes"]
+fn debian_12() -> Result<()> {
+    follow_the_readme("bookworm")
+}
+
+#[test]
+#[ignore = "needs root and `make package`, and waits for 15 minutes"]
+fn debian_13() -> Result<()> {
+    follow_the_readme("trixie")
+}
+
+fn follow_the_readme(suite: &str) -> Result<()> {
+    let home = Home::boot(suite, 4)?;
+    let blocks = readme_blocks()?;
+    let [.., others, first] = &blocks[..] else { anyhow::bail!("README has the commands {blocks:?}") };
+    ensure!(others.len() <= 2 && first.len() <= 2, "more than two commands for a host: {blocks:?}");
+    for host in &home.hosts[1..] {
+        others.iter().try_for_each(|command| types(host, command, &[]).map(drop))?;
+    }
+    types(home.first(), &first[0], &[])?;
+    let url = home.discord.url();
+    let answers = [("URL or address", &*url), ("with apt? [Y/n]", ""), ("services? [Y/n]", ""), ("ring? [Y/n]", "")];
+    let screen = types(home.first(), &first[1], &answers)?;
+    ensure!(screen.matches("]: ").count() == answers.len(), "it asked more");
+    ensure!(
+        screen.contains("4/4 delivered to phone") && screen.contains("The setup is complete"),
+        "it did not end well"
+    );
+    ensure!(!screen.contains(&home.discord.token()), "the secret was shown");
+    ensure!(home.tests_that_rang() == 1, "{:#?}", home.discord.messages());
+
+    buttons_and_wall_work(&home)?;
+    let later = || home.discord.messages().get(1).map(|message| message.everything());
+    never("a message after the test alert", Duration::from_secs(15 * 60), later)?;
+    let message = &home.discord.messages()[0];
+    println!("📱 {}\n📱 {}", message.first_content(), message.content());
+    ensure!(message.content().starts_with('✅'), "the test alert has not ended: {}", message.content());
+    home.says("sudo gjallarhorn-router check", 0, &["sends every alert to this router", "scrapes the exporters"])?;
+
+    hosts_are_removed_and_added(&home)?;
+    a_failed_reload_is_named(&home)
+}
+
+/// Types a command on a terminal and answers its questions. Returns the screen.
+fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> Result<String> {
+    const END: &str = "exit code ";
+    let mut terminal = Terminal::start(&format!("{} bash -c '{command}; echo {END}$?'", host.enter()))?;
+    for (question, answer) in answers.iter().chain([&(END, "")]) {
+        let is_due = |screen: String| screen.contains(question) || screen.contains(END);
+        until(question, TIMEOUT, || is_due(terminal.screen()).then_some(())).with_context(|| terminal.screen())?;
+        if *question != END {
+            terminal.answer(question, answer)?;
+        }
+    }
+    let (_, screen) = terminal.end()?;
+    println!("# {command}\n{screen}");
+    ensure!(screen.contains(&format!("{END}0")), "{command} failed");
+    Ok(screen)
+}
+
+/// From another machine, with the links of the message.
+fn buttons_and_wall_work(home: &Home) -> Result<()> {
+    let open =
+        |url: &str| home.switch.shell(&format!("curl --noproxy '*' --silent --show-error --fail --location '{url}'"));
+    let router = format!("http://{NETWORK}.2:19193");
+    let first = home.discord.messages()[0].versions[0].body.to_string();
+    println!("{first}");
+    ensure!(first.contains("I'm on it") && first.contains("Silence"), "the message has no buttons");
+    let links = first.split(['"', '(', ')']).filter(|part| part.starts_with(&router)).collect::<Vec<_>>();
+    ensure!(links.len() >= 2, "the buttons do not lead to the router");
+    links.into_iter().try_for_each(|link| open(link).map(drop))?;
+    let wall = open(&format!("{router}/wall"))?;
+    ensure!(!wall.contains("does not answer"), "{wall}");
+    Ok(())
+}
+
+fn hosts_are_removed_and_added(home: &Home) -> Result<()> {
+    let theirs = || home.first().shell("md5sum /etc/prometheus/*.yml /etc/gjallarhorn/router.yaml");
+    let before = theirs()?;
+    home.until(SCRAPED, |up| up.matches("=> 1").count() == 4)?;
+    home.says(
+        "sudo gjallarhorn-router setup --yes pi-3:1",
+        1,
+        &["no exporter answers at pi-3:1", "nothing was changed"],
+    )?;
+    home.says("sudo gjallarhorn-router setup --yes --remove pi-4", 1, &["has no host `pi-4`", "odin, pi-2, pi-3"])?;
+    home.says("sudo gjallarhorn-router setup --yes --remove pi-3", 0, &["No longer monitored: pi-3"])?;
+    home.until(SCRAPED, |up| up.matches("=> 1").count() == 3 && !up.contains("pi-3"))?;
+    home.says(&format!("sudo gjallarhorn-router setup --yes pi-3={NETWORK}.5"), 0, &["Prometheus scrapes pi-3"])?;
+    home.until(SCRAPED, |up| up.matches("=> 1").count() == 4)?;
+    ensure!(theirs()? == before && home.discord.messages().len() == 1, "more than the list of hosts has changed");
+    Ok(())
+}
+
+fn a_failed_reload_is_named(home: &Home) -> Result<()> {
+    home.first().shell(
+        "echo 'route: {}' >>/etc/prometheus/alertmanager.yml; echo 'rule_files: []' >>/etc/prometheus/prometheus.yml
+        systemctl reload prometheus prometheus-alertmanager",
+    )?;
+    let failed = ["alertmanager: failed: its last reload failed", "prometheus: failed: its last reload failed"];
+    home.until("gjallarhorn-router check; true", |said| failed.iter().all(|part| said.contains(part))).map(drop)
+}
