@@ -210,6 +210,6 @@ fn named<'p>(page: &'p str, family: &str) -> Vec<&'p str> {
 
 fn explained(stage: &Stage, seconds: u64) -> String {
     let mut text = String::new();
-    explain(&stage.role, "tank", at(seconds), &mut text);
+    explain(&stage.role.for_datasets(), "tank", at(seconds), &mut text);
     text
 }
