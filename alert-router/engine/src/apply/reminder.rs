@@ -7,8 +7,8 @@ use crate::decision::DecisionKind;
 use crate::event::Suppression;
 use crate::names::GroupId;
 use crate::policy::Severity;
-use crate::state::Group;
 use crate::state::group::Refused;
+use crate::state::{Group, OWN_SOURCE, TrackedAlert};
 use crate::text::duration;
 use crate::time::Timestamp;
 
@@ -26,7 +26,9 @@ impl Group {
         self.acknowledged_at.take_if(|since| at.since(*since) >= ACKNOWLEDGED);
         let deliveries = self.delivery_states.values().filter(|delivery| delivery.episode == self.episode);
         let last_message = deliveries.filter_map(|delivery| delivery.sent_at).chain(self.reminded_at).max();
-        let still_reported = self.uninhibited().any(|alert| !alert.absent);
+        let is_dropped = |alert: &TrackedAlert| policy.routes.can_drop() && policy.drops(&alert.labels.to_labels());
+        let still_reported =
+            self.uninhibited().any(|alert| !alert.absent && (self.source == OWN_SOURCE || !is_dropped(alert)));
         let severity = self.severity();
         let may_remind = self.open && still_reported && severity > Severity::Info && !self.is_acknowledged();
         let Some(last_message) = last_message.filter(|_| may_remind) else { return };

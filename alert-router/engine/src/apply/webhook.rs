@@ -11,7 +11,7 @@ use crate::decision::DecisionKind;
 use crate::names::{AlertKey, GroupId, hash};
 use crate::policy::{Policy, Severity};
 use crate::state::tracked_alert::alert_key;
-use crate::state::{Group, State};
+use crate::state::{Group, OWN_SOURCE, State};
 use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
@@ -43,11 +43,39 @@ impl State {
         self.end_silence(context, received.source);
         self.record_receiver(received);
         alerts.retain(|alert| !is_named(alert, INFO_INHIBITOR));
+        let has_dropped = self.drop_by_routes(context, received, &mut alerts);
         if !alerts.is_empty() {
             self.receive_alerts(context, received, &alerts);
-        } else if watchdogs.is_empty() {
+        } else if watchdogs.is_empty() && !has_dropped {
             context.log.record(DecisionKind::Ignored, "the webhook contains no alert for a person");
         }
+    }
+
+    /// Takes out the alerts that a route drops, and returns whether there were any. One that fired before the route was written stays,
+    /// so that its message ends properly.
+    fn drop_by_routes(
+        &mut self,
+        context: &mut Context<'_>,
+        received: &ReceivedWebhook<'_>,
+        alerts: &mut Vec<&Alert>,
+    ) -> bool {
+        let policy = context.policy;
+        if received.source == OWN_SOURCE || !alerts.iter().any(|alert| policy.drops(&alert.labels)) {
+            return false;
+        }
+        let id = self.find_group(context, received, alerts);
+        let open = self.groups.get(&id).into_iter().flat_map(Group::firing);
+        let open: BTreeSet<&str> = open.map(|alert| &*alert.key.fingerprint).collect();
+        let is_dropped = |alert: &mut &Alert| !open.contains(alert.fingerprint.as_str()) && policy.drops(&alert.labels);
+        let dropped: Vec<&Alert> = alerts.extract_if(.., is_dropped).collect();
+        if !dropped.is_empty() {
+            context
+                .log
+                .record(DecisionKind::Unrouted, "a route drops it")
+                .group(&id)
+                .alerts(merge::keys(dropped.iter().copied()));
+        }
+        !dropped.is_empty()
     }
 
     /// Processes the alerts of a webhook, without the watchdog.

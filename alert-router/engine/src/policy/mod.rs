@@ -175,7 +175,9 @@ impl Severity {
 
     /// The severity in the label `severity`, with the values that other rule sets use.
     pub fn of(labels: &Labels) -> Self {
-        match labels.get("severity").map(|value| value.trim().to_ascii_lowercase()).as_deref() {
+        let in_any_case =
+            || labels.iter().find(|(name, _)| name.eq_ignore_ascii_case("severity")).map(|(_, value)| value);
+        match labels.get("severity").or_else(in_any_case).map(|value| value.trim().to_ascii_lowercase()).as_deref() {
             Some("critical" | "crit" | "page" | "fatal" | "emergency" | "disaster" | "p1") => Self::Critical,
             Some("info" | "information" | "informational" | "notice" | "none" | "debug" | "low") => Self::Info,
             _ => Self::Warning,
@@ -191,6 +193,7 @@ mod tests {
     fn an_unknown_or_missing_severity_is_a_warning() {
         let of = |value: &str| Severity::of(&[("severity".to_owned(), value.to_owned())].into());
         assert_eq!([of("critical"), of(" PAGE ")], [Severity::Critical; 2]);
+        assert_eq!(Severity::of(&[("Severity".to_owned(), "critical".to_owned())].into()), Severity::Critical);
         assert_eq!([of("none"), of("info")], [Severity::Info; 2]);
         assert_eq!([of("warning"), of("kritisch"), of(""), Severity::of(&Labels::new())], [Severity::Warning; 4]);
     }

@@ -13,6 +13,8 @@ pub struct Route {
     pub matchers: Vec<Matcher>,
     /// The targets. If there are none, those of the parent are used, and at the root all.
     pub targets: Vec<TargetName>,
+    /// Its alerts go nowhere, unless a child names targets.
+    pub drop: bool,
     /// Alertmanager's `continue`: later siblings are tried, too.
     pub continue_matching: bool,
     /// Where alerts go that the targets do not accept; `None` uses that of the parent.
@@ -56,12 +58,29 @@ impl Policy {
         walk(&self.routes, &all_targets, labels, &mut matching_routes);
         matching_routes
     }
+
+    /// Whether a route drops alerts with these labels, and no other sends them to a person.
+    pub fn drops(&self, labels: &Labels) -> bool {
+        if !self.routes.can_drop() {
+            return false;
+        }
+        let routes = self.matching_routes(labels);
+        let is_silent = |name: &TargetName| self.targets.get(name).is_none_or(|target| target.silent);
+        routes.iter().any(|route| route.targets.is_empty())
+            && routes.iter().flat_map(|route| &route.targets).all(is_silent)
+    }
+}
+
+impl Route {
+    pub(crate) fn can_drop(&self) -> bool {
+        self.drop || self.routes.iter().any(Route::can_drop)
+    }
 }
 
 fn walk(route: &Route, parent: &RouteMatch, labels: &Labels, matching_routes: &mut Vec<RouteMatch>) {
     let targets = if route.targets.is_empty() { &parent.targets } else { &route.targets };
     let here = RouteMatch {
-        targets: targets.clone(),
+        targets: if route.drop { Vec::new() } else { targets.clone() },
         fallback: route.fallback.as_ref().or(parent.fallback.as_ref()).cloned(),
         reminder: route.reminder.or(parent.reminder),
         quiet_hours: route.quiet_hours.or(parent.quiet_hours),

@@ -2,6 +2,7 @@
 #![expect(clippy::unwrap_used, reason = "a test may end where its world is not as it was built")]
 
 mod acknowledge;
+mod drop;
 mod evidence;
 mod fallback;
 mod format_1;

@@ -63,7 +63,7 @@ fn senders(engine: &Engine, answer: &Answer, now: Timestamp) -> Vec<Sender> {
         receivers: engine.receivers(name),
         ended: listed
             .iter()
-            .filter(|alert| engine.has_ended(name, alert))
+            .filter(|alert| engine.has_ended(name, alert) || engine.policy().drops(&alert.labels))
             .map(|alert| alert.fingerprint.clone())
             .collect(),
         lacks_watchdog: engine.last_watchdog_at(name).is_none_or(|at| now.since(at) >= WATCHDOG_LATE),

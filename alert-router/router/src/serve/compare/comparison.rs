@@ -36,7 +36,7 @@ pub(super) struct Sender {
     pub(super) alerts: Vec<ReportedAlert>,
     /// Its receivers that have sent to this router.
     pub(super) receivers: Vec<String>,
-    /// The fingerprints of alerts that Alertmanager has, and that have ended here.
+    /// The fingerprints of alerts that Alertmanager has, and that have ended here or that a route drops.
     pub(super) ended: BTreeSet<String>,
     /// Its Watchdog alert does not arrive as a webhook every few minutes.
     pub(super) lacks_watchdog: bool,
