@@ -46,6 +46,7 @@ generated() { # PACKAGE
     "$program" rules "$tree/usr/share/$1/rules" >/dev/null
     "$program" dashboards "$tree/usr/share/$1/dashboards" >/dev/null
   fi
+  "$program" schema | install -D -m 644 /dev/stdin "$tree/usr/share/$1/${1#gjallarhorn-}.schema.json"
   "$program" man | put_gz "usr/share/man/man1/$1.1.gz"
   "$program" completions bash | install -D -m 644 /dev/stdin "$tree/usr/share/bash-completion/completions/$1"
   "$program" completions zsh | install -D -m 644 /dev/stdin "$tree/usr/share/zsh/vendor-completions/_$1"

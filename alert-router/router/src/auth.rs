@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_service::http::{Answer, HeaderValue, header};
-use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_service::secret::{Secret, SecretFile};
 use sha2::{Digest, Sha256};
 use subtle::{Choice, ConstantTimeEq};
 
@@ -58,11 +58,12 @@ impl Authentication {
     /// Every accepted header.
     fn accepted(&self) -> impl Iterator<Item = String> {
         let secret = |file: &SecretFile| self.secrets.get(file);
-        let bearer = self.bearer.iter().filter_map(secret).map(|token| format!("bearer {}", token.reveal()));
-        let basic = self.basic.iter().filter_map(move |(user, file)| {
-            let password = self.secrets.get(file)?;
-            let pair = format!("{user}:{}", password.reveal());
-            Some(format!("basic {}", BASE64_STANDARD.encode(pair)))
+        // Alertmanager sends a copy of the file as it is, with its quotes.
+        let forms = |secret: Secret| [secret.reveal().to_owned(), secret.as_written().to_owned()];
+        let bearer = self.bearer.iter().filter_map(secret).flat_map(forms).map(|token| format!("bearer {token}"));
+        let basic = self.basic.iter().flat_map(move |(user, file)| {
+            let pairs = secret(file).into_iter().flat_map(forms).map(move |password| format!("{user}:{password}"));
+            pairs.map(|pair| format!("basic {}", BASE64_STANDARD.encode(pair)))
         });
         bearer.chain(basic)
     }

@@ -1,11 +1,14 @@
 //! Secrets: passwords, tokens, webhook URLs.
 
+mod typed;
+
 use std::fmt;
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
 use nix::unistd::geteuid;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use crate::bounded;
@@ -26,19 +29,25 @@ pub fn environment(name: &str) -> Option<String> {
 
 /// A secret in memory. `Debug` and `Display` show `***`.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Secret(String);
+pub struct Secret(String, Option<String>);
 
 impl Secret {
     /// Wraps a secret.
     #[must_use]
     pub fn new(secret: impl Into<String>) -> Secret {
-        Secret(secret.into())
+        Secret(secret.into(), None)
     }
 
     /// The secret itself, to be used only where it is sent.
     #[must_use]
     pub fn reveal(&self) -> &str {
         &self.0
+    }
+
+    /// The whole text of its file, with quotes or `KEY=` if it has them. Other programs that read the file take that for the secret.
+    #[must_use]
+    pub fn as_written(&self) -> &str {
+        self.1.as_ref().unwrap_or(&self.0)
     }
 }
 
@@ -56,7 +65,7 @@ impl fmt::Display for Secret {
 
 /// Where a secret is stored, as written in a configuration: a path, a path that begins with `${CREDENTIALS_DIRECTORY}/`
 /// (systemd credentials), or `env:NAME`. `Display` shows the location, which is not secret.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct SecretFile(String);
 
@@ -85,12 +94,14 @@ impl SecretFile {
         SecretFile(place.into())
     }
 
-    /// Reads the secret and trims white space. Blocks, so it may not be called on the event loop.
+    /// Reads the secret without white space, quotes or `KEY=` around it. Blocks, so it may not be called on the event loop.
     ///
     /// # Errors
     /// `absent`: no such file or variable; `malformed`: empty, or not UTF-8; otherwise as [`bounded::read_text`].
     pub fn read(&self, environment: Environment<'_>) -> Result<Secret, Failure> {
-        let secret = self.text(environment)?;
+        let Secret(written, _) = self.text(environment)?;
+        let secret =
+            Secret(typed::value(&written).to_owned(), Some(written.clone()).filter(|text| typed::value(text) != text));
         if secret.0.is_empty() { Err(self.failed(FailureKind::Malformed, "it is empty")) } else { Ok(secret) }
     }
 

@@ -4,8 +4,9 @@ pub(crate) mod coverage;
 
 use std::collections::BTreeMap;
 
-use gjallarhorn_service::config::Span;
+use gjallarhorn_service::config::{Span, with_defaults};
 use jiff::tz::TimeZone;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use crate::model::schedule::{ScheduleError, time_zone};
@@ -13,7 +14,7 @@ use crate::pings;
 pub use crate::source::target::{Grace, Interval, Runtime, ScheduleKeys, Target};
 
 /// What a person can set.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// The backups that are watched, by the name that people know them by. It is the first word on the phone.
@@ -32,6 +33,7 @@ pub struct Config {
     /// How many of them in another house.
     pub offsite_copies: u32,
     /// Which claims and datasets are compared with the backups. With this key the role runs without targets too.
+    #[serde(deserialize_with = "with_defaults")]
     pub coverage: Option<coverage::Config>,
     /// Takes what jobs report over HTTP, in the way of healthchecks.io.
     pub pings: Option<pings::Config>,

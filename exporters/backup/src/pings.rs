@@ -14,6 +14,7 @@ use gjallarhorn_service::role::{Nudge, Poll};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use gjallarhorn_service::worker::Worker;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
+use schemars::JsonSchema;
 use serde::Deserialize;
 use subtle::ConstantTimeEq as _;
 
@@ -33,7 +34,7 @@ const MOST: u32 = 60;
 const WINDOW: Duration = Duration::from_secs(60);
 
 /// The key `pings` of the configuration.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
     /// The file with the secret part of the addresses.

@@ -195,6 +195,8 @@ pub(crate) enum Verb {
     Rules(Destination),
     /// Write the dashboards for Grafana to a folder
     Dashboards(Destination),
+    /// Print the JSON Schema of the configuration file, for an editor
+    Schema,
     /// Print the completion script of a shell
     Completions {
         /// The shell

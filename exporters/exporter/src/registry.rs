@@ -14,6 +14,7 @@ use gjallarhorn_service::health::Health;
 use gjallarhorn_service::role::{ChildMain, Role};
 use gjallarhorn_service::setup::{ConfigFile, Edit, Right, Setup, SetupError, Step};
 use gjallarhorn_service::{Failure, families};
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use crate::catalog::Chapter;
@@ -24,7 +25,7 @@ use crate::paths::Paths;
 macro_rules! roles {
     ($($name:ident: $role:ty,)+) => {
         /// The configuration file: one section for each role.
-        #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+        #[derive(Clone, Debug, Default, PartialEq, Deserialize, JsonSchema)]
         #[serde(deny_unknown_fields, default)]
         pub(crate) struct Settings {
             $(pub(crate) $name: <$role as Exporter>::Config,)+

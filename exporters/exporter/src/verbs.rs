@@ -22,6 +22,7 @@ use gjallarhorn_service::{log, state};
 
 use crate::cli::{Cli, Verb};
 use crate::paths::Paths;
+use crate::registry::Settings;
 
 /// The exit code after a failure.
 pub(crate) const FAILED: u8 = 1;
@@ -57,6 +58,9 @@ pub(crate) fn run(cli: Cli, paths: &Paths) -> ExitCode {
         Verb::Rules(to) => to.write_rules().and_then(|text| print(&text)).map(|()| ExitCode::SUCCESS),
         Verb::Dashboards(to) => to.write_dashboards().and_then(|text| print(&text)).map(|()| ExitCode::SUCCESS),
         Verb::Completions { shell } => manual::completions(shell),
+        Verb::Schema => {
+            print(&gjallarhorn_service::config::schema::<Settings>("gjallarhorn-exporter")).map(|()| ExitCode::SUCCESS)
+        }
         Verb::Man => manual::page(),
     };
     outcome.unwrap_or_else(|error| print_error(&error))

@@ -4,11 +4,12 @@ use std::fmt;
 use std::net::{IpAddr, Ipv4Addr};
 
 use gjallarhorn_service::address;
-use gjallarhorn_service::config::Span;
-use serde::{Deserialize, Deserializer};
+use gjallarhorn_service::config::{Span, with_defaults};
+use schemars::JsonSchema;
+use serde::Deserialize;
 
 /// The settings of the house role.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// The UPSes to read.
@@ -29,7 +30,7 @@ impl Default for Config {
 }
 
 /// What is probed on the way to the internet.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Network {
     /// The gateway. The default is the one in the host's routes.
@@ -49,13 +50,8 @@ impl Default for Network {
     }
 }
 
-/// Reads `network:` without anything below it as the defaults, not as if the key were missing.
-fn with_defaults<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Network>, D::Error> {
-    Option::<Network>::deserialize(input).map(|network| Some(network.unwrap_or_default()))
-}
-
 /// A DNS name.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct Name(pub(crate) String);
 
@@ -77,7 +73,7 @@ fn is_letter(byte: u8) -> bool {
 }
 
 /// A UPS as the programs of NUT name it: `NAME`, `NAME@HOST` or `NAME@HOST:PORT`.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct UpsAddress {
     /// As it was written, for the label.
@@ -107,7 +103,7 @@ impl TryFrom<String> for UpsAddress {
 }
 
 /// The address of a website.
-#[derive(Clone, PartialEq, Eq, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct Website {
     /// Whether it uses TLS.

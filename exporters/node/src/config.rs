@@ -1,5 +1,6 @@
 //! The section `node:` of the configuration file.
 
+use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, de};
 
 use gjallarhorn_service::config::{Size, Span};
@@ -8,13 +9,14 @@ use gjallarhorn_service::secret::Environment;
 use crate::labels::Check;
 
 /// The settings of the node role.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// The name of this Kubernetes node, or `env:NAME` for an environment variable with the name. The default is taken from the
     /// arguments or the certificate of the kubelet of MicroK8s.
     pub node_name: Option<String>,
     /// The expected size of a memory page. Without it, the size is not checked.
+    #[serde(deserialize_with = "page_size")]
     pub page_size: Option<Size<4096, 1_048_576>>,
     /// Checks to leave out.
     pub ignore: Vec<Ignored>,
@@ -57,14 +59,29 @@ impl Config {
     }
 }
 
+/// Refuses `16KB`, which no machine has.
+fn page_size<'de, D: Deserializer<'de>>(input: D) -> Result<Option<Size<4096, 1_048_576>>, D::Error> {
+    match Option::<Size<4096, 1_048_576>>::deserialize(input)? {
+        Some(size) if !size.get().is_power_of_two() => Err(de::Error::custom(format!(
+            "no page has {} bytes; write `page-size: {}KiB`",
+            size.get(),
+            size.get().next_power_of_two() / 1024
+        ))),
+        size => Ok(size),
+    }
+}
+
 /// A check in the configuration file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, JsonSchema)]
+#[schemars(with = "String", extend("examples" = Check::WORDS))]
 pub struct Ignored(pub Check);
 
 impl<'de> Deserialize<'de> for Ignored {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
         let word = String::deserialize(input)?;
-        Check::of_word(&word).map(Ignored).ok_or_else(|| de::Error::unknown_variant(&word, Check::WORDS))
+        Check::of_word(&word.to_lowercase().replace('-', "_"))
+            .map(Ignored)
+            .ok_or_else(|| de::Error::unknown_variant(&word, Check::WORDS))
     }
 }
 
@@ -103,7 +120,7 @@ mod tests {
 
     #[test]
     fn an_unknown_key_or_check_is_refused() {
-        let error = parse::<Config>("node", "\nnode_name: x\n").unwrap_err().to_string();
+        let error = parse::<Config>("node", "\nnode-nam: x\n").unwrap_err().to_string();
         assert!(error.contains("node:2") && error.contains("node-name"), "{error}");
         let error = parse::<Config>("node", "ignore: [swap_of]\n").unwrap_err().to_string();
         assert!(error.contains("swap_of") && error.contains("`swap_off`"), "{error}");

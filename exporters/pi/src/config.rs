@@ -3,10 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use gjallarhorn_service::config::Span;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 /// The role's settings.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// How often the sampler reads the under-voltage alarm, the throttle bits and the temperature. The kernel keeps the
@@ -67,7 +68,7 @@ mod tests {
 
     #[test]
     fn an_unknown_key_is_refused() {
-        let error = parse::<Config>("pi", "\nstale_after: 5m\n").unwrap_err().to_string();
+        let error = parse::<Config>("pi", "\nstale-afer: 5m\n").unwrap_err().to_string();
         assert!(error.contains("pi:2") && error.contains("stale-after"), "{error}");
     }
 }

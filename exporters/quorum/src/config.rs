@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::num::NonZeroU64;
 use std::path::PathBuf;
 
-use gjallarhorn_service::config::Span;
+use gjallarhorn_service::config::{BaseUrl, Span};
 use gjallarhorn_service::secret::SecretFile;
+use schemars::JsonSchema;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 
@@ -21,7 +22,7 @@ pub const BACKEND_FOLDER: &str = "/var/snap/microk8s/current/var/kubernetes/back
 const LAG_LIMIT: NonZeroU64 = NonZeroU64::MIN.saturating_add(1023);
 
 /// The settings of the role. Without a configuration file all have their defaults.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// The name of the cluster in metrics and alerts. It must be the same on all nodes. Without MicroK8s the default is `k3s`,
@@ -55,7 +56,7 @@ pub struct Config {
 }
 
 /// Where etcd is, and the certificates for it.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Etcd {
     /// The client URLs of one member or more. The others are found from the member list.
@@ -83,7 +84,7 @@ fn complete<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Etcd>, D::Error
 }
 
 /// Where the other nodes' exporters are.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Exporters {
     /// `false`: no other exporter is asked.
@@ -91,6 +92,7 @@ pub struct Exporters {
     /// The port of the exporter on every member's host; by default 19134 and 19137.
     pub port: Option<u16>,
     /// URLs of further exporters: `http://HOST:PORT`. Without `port` only these are asked.
+    #[serde(deserialize_with = "BaseUrl::list")]
     pub addresses: Vec<String>,
     /// The root certificate of exporters that use TLS. With it, those on `port` are asked by `https`.
     pub ca_file: Option<PathBuf>,

@@ -4,6 +4,7 @@ pub mod datasets;
 
 use std::time::Duration;
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use gjallarhorn_service::config::Span;
@@ -11,7 +12,7 @@ use gjallarhorn_service::config::Span;
 use crate::disks::Bays;
 
 /// The settings of the zfs role.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// Pools that must be present, even if they were never seen.
@@ -91,7 +92,7 @@ mod tests {
 
     #[test]
     fn an_unknown_key_is_refused() {
-        let error = parse::<Config>("zfs", "\nstale_after: 5m\n").unwrap_err().to_string();
+        let error = parse::<Config>("zfs", "\nstale-afer: 5m\n").unwrap_err().to_string();
         assert!(error.contains("zfs:2") && error.contains("stale-after"), "{error}");
     }
 }

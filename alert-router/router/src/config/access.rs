@@ -3,10 +3,11 @@
 use std::path::PathBuf;
 
 use gjallarhorn_service::secret::SecretFile;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 /// HTTP basic authentication.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BasicAuth {
     /// The user's name.
@@ -16,7 +17,7 @@ pub struct BasicAuth {
 }
 
 /// What the API of Prometheus or Alertmanager needs beside its URL.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Access {
     /// A user and a password.

@@ -1,4 +1,4 @@
-//! Finds the deprecated keys of a configuration file, for a warning. `sections.rs` accepts them.
+//! Finds what a configuration file may have only because a release accepted it, for a warning.
 
 use serde_json::Value;
 
@@ -19,7 +19,24 @@ pub(crate) fn warnings(file: &Value) -> Vec<String> {
     let reminder = value("timing.reminder").and_then(Value::as_str).map(|time| {
         format!("`timing.reminder: {time}` is deprecated, use `timing.reminder.critical` and `timing.reminder.warning`")
     });
-    used.map(|(old, new)| format!("`{old}` is deprecated, use `{new}`")).chain(reminder).collect()
+    used.map(|(old, new)| format!("`{old}` is deprecated, use `{new}`"))
+        .chain(reminder)
+        .chain(without_targets(&file["routes"], "routes"))
+        .collect()
+}
+
+/// `targets: []` looks as if it sent nothing.
+fn without_targets(route: &Value, place: &str) -> Vec<String> {
+    let is_empty = route["targets"].as_array().is_some_and(Vec::is_empty) && route.get("drop").is_none();
+    let own = is_empty.then(|| {
+        format!(
+            "`{place}.targets: []` means the targets of the route above, or all; to send nothing write `drop: true`"
+        )
+    });
+    let children = route["routes"].as_array().into_iter().flatten().enumerate();
+    own.into_iter()
+        .chain(children.flat_map(|(at, child)| without_targets(child, &format!("{place}.routes[{at}]"))))
+        .collect()
 }
 
 /// The deprecated name of a section, if it has one.

@@ -4,12 +4,13 @@ use std::path::PathBuf;
 
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::secret::SecretFile;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 const DAY: u64 = 24 * 60 * 60;
 
 /// A request to an external monitoring service while everything works.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Heartbeat {
     /// A file with the address (such addresses hold a key).

@@ -3,14 +3,17 @@
 
 use gjallarhorn_engine::{InhibitRule, Matcher, MatcherError};
 use gjallarhorn_service::config::parse;
+use schemars::JsonSchema;
 use serde::Deserialize;
+
+use super::matchers::{Matchers, Patterns};
 
 /// The rules for the alerts of this project.
 const SHIPPED: &str = include_str!("../../../../rules/inhibitions.yaml");
 
 /// One rule, with the keys that it has in `alertmanager.yml`.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields, default)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, JsonSchema)]
+#[serde(from = "WrittenRule")]
 pub struct Rule {
     /// The alerts that explain others.
     pub source_matchers: Vec<String>,
@@ -18,6 +21,35 @@ pub struct Rule {
     pub target_matchers: Vec<String>,
     /// Labels whose values must be equal in both.
     pub equal: Vec<String>,
+}
+
+/// One rule, as in `alertmanager.yml`.
+#[derive(Default, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, default)]
+struct WrittenRule {
+    /// The alerts that explain others.
+    source_matchers: Matchers,
+    /// The alerts that are explained.
+    target_matchers: Matchers,
+    /// Labels whose values must be equal in both.
+    equal: Vec<String>,
+    source_match: Matchers,
+    source_match_re: Patterns,
+    target_match: Matchers,
+    target_match_re: Patterns,
+}
+
+impl From<WrittenRule> for Rule {
+    fn from(rule: WrittenRule) -> Rule {
+        let all = |new: Matchers, old: Matchers, patterns: Patterns| {
+            new.0.into_iter().chain(old.0).chain(patterns.texts()).collect()
+        };
+        Rule {
+            source_matchers: all(rule.source_matchers, rule.source_match, rule.source_match_re),
+            target_matchers: all(rule.target_matchers, rule.target_match, rule.target_match_re),
+            equal: rule.equal,
+        }
+    }
 }
 
 #[derive(Deserialize)]

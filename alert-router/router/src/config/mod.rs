@@ -8,7 +8,10 @@ mod access;
 pub(crate) mod deprecated;
 pub mod edit;
 mod heartbeat;
+mod hours;
 mod inhibit_rules;
+mod matchers;
+mod routes;
 mod sections;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,8 +26,10 @@ use crate::names::is_this_machine;
 
 pub use access::{Access, BasicAuth};
 pub use heartbeat::Heartbeat;
+pub use hours::Hours;
 pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
-pub use sections::{Config, Endpoint, Fallback, Reminder, Retention, RouteNode, Sender, TargetFlags, Timing};
+pub use routes::{Fallback, RouteNode};
+pub use sections::{Config, Endpoint, Reminder, Retention, Sender, TargetFlags, Timing};
 
 /// One mistake, as a whole sentence that ends with the offending text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -40,7 +45,13 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
     servers(config, &mut wrong);
     wrong.extend(config.sections().into_iter().flat_map(|section| section.errors()).map(Complaint));
     let known: BTreeSet<&str> = target_names(config).collect();
-    route(&config.routes, "routes", &known, &mut wrong);
+    wrong.extend(config.routes.errors("routes", &known).into_iter().map(Complaint));
+    if config.routes.drop && config.routes.routes.is_empty() {
+        say(
+            &mut wrong,
+            "routes: this drops every alert; write `routes: {routes: [{match: [alertname=NAME], drop: true}]}`",
+        );
+    }
     if !config.routes.conditions.is_empty() {
         say(&mut wrong, "routes: the root must match everything, so it cannot have `match`");
     }
@@ -118,25 +129,6 @@ fn names(config: &Config, wrong: &mut Vec<Complaint>) {
     }
 }
 
-fn route(node: &RouteNode, place: &str, known: &BTreeSet<&str>, wrong: &mut Vec<Complaint>) {
-    for text in &node.conditions {
-        if let Err(error) = Matcher::parse(text) {
-            say(wrong, format!("{place}.match: {error}"));
-        }
-    }
-    let fallback = node.fallback.iter().flat_map(|fallback| &fallback.targets);
-    let targets = node.targets.iter().map(|target| ("targets", target));
-    for (key, target) in targets.chain(fallback.map(|target| ("fallback.targets", target))) {
-        if !known.contains(target.as_str()) {
-            let list = known.iter().copied().collect::<Vec<_>>().join(", ");
-            say(wrong, format!("{place}.{key}: no target has this name (there are: {list}): {target}"));
-        }
-    }
-    for (index, child) in node.routes.iter().enumerate() {
-        route(child, &format!("{place}.routes[{index}]"), known, wrong);
-    }
-}
-
 fn say(wrong: &mut Vec<Complaint>, words: impl Into<String>) {
     wrong.push(Complaint(words.into()));
 }
@@ -191,7 +183,7 @@ fn targets(config: &Config) -> BTreeMap<TargetName, Target> {
 
 /// The user's tree below a root that sends everything to the preview first, whatever the tree says.
 fn root(config: &Config) -> Result<Route, MatcherError> {
-    let user = node(&config.routes)?;
+    let user = config.routes.compile()?;
     if !config.preview.0 {
         return Ok(user);
     }
@@ -203,20 +195,7 @@ fn root(config: &Config) -> Result<Route, MatcherError> {
     Ok(Route { routes: vec![preview, user], ..Route::default() })
 }
 
-fn node(written: &RouteNode) -> Result<Route, MatcherError> {
-    Ok(Route {
-        matchers: written.conditions.iter().map(|text| Matcher::parse(text)).collect::<Result<_, _>>()?,
-        targets: written.targets.iter().cloned().map(TargetName).collect(),
-        fallback: written.fallback.as_ref().map(|fallback| gjallarhorn_engine::Fallback {
-            after: fallback.after.get(),
-            targets: fallback.targets.iter().cloned().map(TargetName).collect(),
-        }),
-        continue_matching: written.go_on,
-        reminder: written.reminder.map(|span| span.get()),
-        quiet_hours: written.quiet_hours.map(|hours| hours.0),
-        routes: written.routes.iter().map(node).collect::<Result<_, _>>()?,
-    })
-}
-
 #[cfg(test)]
 mod tests;
+#[cfg(test)]
+mod typed_tests;

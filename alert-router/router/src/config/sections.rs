@@ -5,13 +5,14 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use gjallarhorn_engine::QuietHours;
-use gjallarhorn_service::config::{Size, Span};
+use gjallarhorn_service::config::{BaseUrl, Size, Span};
 use gjallarhorn_service::secret::SecretFile;
+use schemars::JsonSchema;
 use serde::Deserialize;
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, Deserializer, MapAccess, Visitor};
 
-use super::{Access, BasicAuth, Heartbeat, InhibitRule};
+use super::{Access, BasicAuth, Heartbeat, Hours, InhibitRule, RouteNode};
 use crate::targets::setup::{Kind, Setup};
 use crate::targets::{self, Section};
 
@@ -23,21 +24,24 @@ const DAY: u64 = 24 * HOUR;
 macro_rules! declare {
     ($($key:ident: $section:ty,)*) => {
         /// The whole file. With an empty one the router listens on the loopback address and shows all messages on its preview page.
-        #[derive(Clone, Debug, PartialEq, Deserialize)]
+        #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
         #[serde(deny_unknown_fields, default)]
         pub struct Config {
             /// Addresses to listen on.
             pub listen: Vec<String>,
             /// The URL at which phones reach the router, for links in messages.
+            #[serde(deserialize_with = "BaseUrl::optional")]
             pub external_url: Option<String>,
             /// Whether muting alerts from a page needs a login, and a reload the token. Without this key they do not, and the router warns if
             /// other machines can reach it.
             pub login: Option<bool>,
             /// The URL of Prometheus, for the numbers on the page `/wall`.
+            #[serde(deserialize_with = "BaseUrl::optional")]
             pub prometheus: Option<String>,
             /// Its password or token, and its certificate.
             pub prometheus_access: Access,
             /// The URLs of all Alertmanagers that send here, to find alerts whose start or end they did not report.
+            #[serde(deserialize_with = "BaseUrl::list")]
             pub alertmanagers: Vec<String>,
             /// Their password or token, and their certificate.
             pub alertmanager_access: Access,
@@ -49,7 +53,7 @@ macro_rules! declare {
             /// Senders by name (`/v1/alertmanager/NAME`) that must send webhooks regularly.
             pub senders: BTreeMap<String, Sender>,
             $(
-                /// The targets of one kind.
+                #[doc = concat!("The targets of the kind `", stringify!($key), "`.")]
                 pub $key: $section,
             )*
             /// Which alerts go to which targets; without it, all go to all.
@@ -184,7 +188,7 @@ impl Config {
 }
 
 /// The webhook endpoint: authentication and size limit.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Endpoint {
     /// Files with a bearer token each; several, so that one can be rotated.
@@ -203,7 +207,7 @@ impl Default for Endpoint {
 }
 
 /// What is expected of one sender.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Sender {
     /// Alert when no webhook arrived for this time. It must be longer than the sender's `repeat_interval`, unless a Watchdog
@@ -213,45 +217,8 @@ pub struct Sender {
     pub expect_rules: bool,
 }
 
-/// A node of the route tree; as in Alertmanager, the first child that matches takes the alert.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields, default)]
-pub struct RouteNode {
-    /// Conditions, all of which must hold: `severity="critical"`, `node=~"pi-.*"`.
-    #[serde(rename = "match")]
-    pub conditions: Vec<String>,
-    /// The targets; empty means those of the parent, and at the root all.
-    pub targets: Vec<String>,
-    /// Where alerts go that the targets do not accept.
-    pub fallback: Option<Fallback>,
-    /// Whether later siblings are tried, too.
-    #[serde(rename = "continue")]
-    pub go_on: bool,
-    /// How often a firing alert is announced again.
-    pub reminder: Option<Span<300, { 7 * DAY }>>,
-    /// The hours in which only critical alerts are sent; `off` for none.
-    pub quiet_hours: Option<Hours>,
-    /// Children, in order.
-    pub routes: Vec<RouteNode>,
-}
-
-/// Other targets, for alerts that none of a route's targets has accepted in time.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Fallback {
-    /// How long the others have time.
-    #[serde(default = "fallback_after")]
-    pub after: Span<10, DAY>,
-    /// The targets.
-    pub targets: Vec<String>,
-}
-
-fn fallback_after() -> Span<10, DAY> {
-    Span::seconds(5 * MINUTE)
-}
-
 /// When notifications are sent.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Timing {
     /// The hours in which only critical alerts are sent. The rest follows when they end, in one message.
@@ -293,7 +260,7 @@ impl Default for Timing {
 }
 
 /// How often a firing alert is announced again, when the sender repeats it.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Reminder {
     /// Critical alerts.
@@ -335,33 +302,8 @@ fn reminder_or_time<'de, D: Deserializer<'de>>(input: D) -> Result<Reminder, D::
     input.deserialize_any(Either)
 }
 
-/// A part of the day by the local clock, `22:00-07:00`, or `off`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[serde(try_from = "String")]
-pub struct Hours(pub QuietHours);
-
-impl TryFrom<String> for Hours {
-    type Error = String;
-
-    fn try_from(text: String) -> Result<Self, String> {
-        if text == "off" {
-            return Ok(Hours(QuietHours::default()));
-        }
-        let time = |text: &str| {
-            let (hour, minute) = text.trim().split_once(':')?;
-            let (hour, minute): (u32, u32) = (hour.parse().ok()?, minute.parse().ok()?);
-            (hour < 24 && minute < 60).then_some(hour * 3600 + minute * 60)
-        };
-        let hours = text.split_once('-').and_then(|(from, until)| Some((time(from)?, time(until)?)));
-        match hours {
-            Some((from, until)) if from != until => Ok(Hours(QuietHours { from, until })),
-            _ => Err(format!("neither a part of the day, such as `22:00-07:00`, nor `off`: `{text}`")),
-        }
-    }
-}
-
 /// How long the journal keeps its rows.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Retention {
     /// What happened to each alert.

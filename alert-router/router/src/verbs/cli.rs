@@ -162,6 +162,8 @@ pub enum Verb {
     Rules(Destination),
     /// Write the dashboards for Grafana to a folder
     Dashboards(Destination),
+    /// Print the JSON Schema of the configuration file, for an editor
+    Schema,
     /// Print the completions for a shell
     #[command(hide = true)]
     Completions {

@@ -48,6 +48,7 @@ pub fn run(mut cli: Cli) -> ExitCode {
         Verb::Rules(to) => report(to.write_rules()),
         Verb::Dashboards(to) => report(to.write_dashboards()),
         Verb::Completions { shell } => completions(shell),
+        Verb::Schema => report(Ok(gjallarhorn_service::config::schema::<Config>("gjallarhorn-router"))),
         Verb::Man => man_page(),
     }
 }

@@ -1,9 +1,10 @@
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::*;
 use crate::failure::chain;
 
-#[derive(Debug, Deserialize, PartialEq)]
+#[derive(Debug, Deserialize, JsonSchema, PartialEq)]
 #[serde(deny_unknown_fields, default)]
 struct Config {
     listen: Vec<String>,
@@ -11,7 +12,7 @@ struct Config {
     level: Level,
 }
 
-#[derive(Debug, Deserialize, PartialEq)]
+#[derive(Debug, Deserialize, JsonSchema, PartialEq)]
 #[serde(deny_unknown_fields, default)]
 struct Zfs {
     interval: Span<1, 3600>,
@@ -20,13 +21,13 @@ struct Zfs {
     pools: Vec<Pool>,
 }
 
-#[derive(Debug, Deserialize, PartialEq)]
+#[derive(Debug, Deserialize, JsonSchema, PartialEq)]
 #[serde(deny_unknown_fields)]
 struct Pool {
     name: String,
 }
 
-#[derive(Debug, Default, Deserialize, PartialEq)]
+#[derive(Debug, Default, Deserialize, JsonSchema, PartialEq)]
 #[serde(rename_all = "lowercase")]
 enum Level {
     #[default]
@@ -93,21 +94,21 @@ fn every_mistake_has_its_message() {
         ),
         (
             "zfs:\n  interval: 30\n",
-            "c.yaml:2: invalid type: integer `30`, expected a time such as `90s`, `5m` or `1h30m` in `zfs.interval`",
+            "c.yaml:2: `30` has no unit; write `interval: 30s`, `30m`, `30h` or `30d` in `zfs.interval`",
         ),
-        (
-            "zfs:\n  interval: soon\n",
-            "c.yaml:2: invalid value: string \"soon\", expected a time such as `90s`, `5m` or `1h30m` in `zfs.interval`",
-        ),
+        ("zfs:\n  interval: soon\n", "c.yaml:2: `soon` is not a time such as `90s`, `5m` or `1h30m` in `zfs.interval`"),
         ("zfs:\n  interval: 2h\n", "c.yaml:2: `2h` is outside 1s to 1h in `zfs.interval`"),
         ("zfs:\n  answer: 2GiB\n", "c.yaml:2: `2GiB` is outside 1KiB to 1MiB in `zfs.answer`"),
         (
             "zfs:\n  interval:\n",
-            "c.yaml:2: invalid type: no value, expected a time such as `90s`, `5m` or `1h30m` in `zfs.interval`",
+            "c.yaml:2: an empty value is not a time such as `90s`, `5m` or `1h30m` in `zfs.interval`",
         ),
-        ("zfs: 5\n", "c.yaml:1: invalid type: integer `5`, expected keys with values in `zfs`"),
-        ("- a\n", "c.yaml:1: invalid type: list, expected keys with values"),
-        ("level: info\nlevel: debug\n", "c.yaml:1: key given twice: `level`"),
+        (
+            "zfs: 5\n",
+            "c.yaml:1: invalid type: a single value, expected keys with values, such as `interval: …` in `zfs`",
+        ),
+        ("- a\n", "c.yaml:1: invalid type: list, expected keys with values, such as `listen: …`"),
+        ("level: info\nlevel: debug\n", "c.yaml:2: key given twice: `level`"),
     ];
     for (text, expected) in cases {
         assert_eq!(refused(text), expected, "{text}");
@@ -115,11 +116,66 @@ fn every_mistake_has_its_message() {
 }
 
 #[test]
+fn values_keep_the_text_that_was_typed() {
+    let config: Config =
+        parse("c.yaml", "listen: [1.10, 0x1f, 007, no, 1e3]\nzfs: {pools: {name: 1.50}}\nlevel: DEBUG").unwrap();
+    assert_eq!(config.listen, ["1.10", "0x1f", "007", "no", "1e3"]);
+    assert_eq!((config.zfs.pools, config.level), (vec![Pool { name: "1.50".into() }], Level::Debug));
+}
+
+#[test]
+fn own_keys_win_over_merged_ones() {
+    let text = "a: &a {interval: 5s, stale-after: 1m}\nb: {<<: *a, stale_after: 2m}\n";
+    let all: std::collections::BTreeMap<String, Zfs> = parse("c.yaml", text).unwrap();
+    assert_eq!((all["b"].interval.get().as_secs(), all["b"].stale_after.get().as_secs()), (5, 120));
+    let twice = parse::<std::collections::BTreeMap<String, Zfs>>("c.yaml", "a: {}\nb: {}\na: {}\n");
+    assert_eq!(twice.unwrap_err().to_string(), "c.yaml:3: key given twice: `a`");
+}
+
+#[test]
+fn what_could_be_misread_gets_its_cause() {
+    for (text, line, cause) in [
+        ("listen: a, b", 1, "write `listen: [a, b]` or `listen: [\"a, b\"]`"),
+        ("listen:\n  -a\n  -b", 2, "needs a space after its `-`"),
+        ("level: info\nlisten: */30 * * * *", 2, "write `listen: '*/30 * * * *'`"),
+        ("listen: [*.sql, b] # dumps", 1, "write `listen: ['*.sql', 'b']`"),
+        ("listen:\n  - !important", 2, "write `- '!important'`"),
+        ("listen: [“a”]", 1, "typographic quotes"),
+        ("zfs:\n  interval:5s", 2, "as in `interval: …`"),
+        ("zfs:\n  interval:5s\n  stale_after: 1m", 2, "write `interval: 5s`"),
+        ("zfs:\n  stale_after: 1m\n  stale-after: 2m", 3, "key given twice: `stale_after`"),
+        ("zfs:\n  answer: 1M", 2, "write `answer: 1MiB` or `1MB`"),
+        ("level: info\n---\nzfs: {}", 2, "second document"),
+    ] {
+        let message = refused(text);
+        assert!(message.starts_with(&format!("c.yaml:{line}: ")) && message.contains(cause), "{message}");
+    }
+}
+
+#[test]
+fn no_message_repeats_a_url_that_may_be_a_secret() {
+    for text in ["zfs: URL", "level: URL", "listen: URL, URL", "listen: *URL", "zfs: {interval: URL}", "URL: 1"] {
+        let message = refused(&text.replace("URL", "https://example.org/hook/planted"));
+        assert!(!message.contains("planted"), "{message}");
+    }
+}
+
+#[test]
+fn the_schema_has_every_key_and_its_other_forms() {
+    let schema: serde_json::Value = serde_json::from_str(&schema::<Config>("test")).unwrap();
+    let zfs = &schema["properties"]["zfs"];
+    assert_eq!(zfs["additionalProperties"], false);
+    assert_eq!(zfs["properties"]["interval"]["title"], "a time from 1s to 1h");
+    assert_eq!(zfs["patternProperties"]["^(stale-after)$"], true);
+    assert_eq!(zfs["properties"]["pools"]["anyOf"][1]["required"][0], "name");
+}
+
+#[test]
 fn a_tab_in_the_indentation_is_reported() {
     for text in ["zfs:\n\tinterval: 5s\n", "level: info\n\tzfs: {}\n", "zfs: {}\n \tlevel: info\n"] {
         assert_eq!(refused(text), "c.yaml:2: YAML does not allow tabs for indentation, use spaces", "{text:?}");
     }
-    assert!(refused("level: @info\n").contains("cannot start any token"), "there is no tab to report");
+    assert!(refused("level: @info\n").ends_with("write `level: '@info'`"), "there is no tab to report");
 }
 
 #[test]
@@ -173,8 +229,13 @@ proptest::proptest! {
     }
 
     #[test]
-    fn any_message_is_explained(message in ".{0,200}") {
-        let _ = crate::config::explain(&message, &message);
-        let _ = crate::config::explain(&format!("unknown field `{message}"), "");
+    fn any_typing_of_a_file_means_the_same(
+        key in "[sS]tale[-_]?[aA]fter",
+        time in "90 ?(m|min|minutes|MIN)|1[.,]5 ?(h|H|hours)|1h ?30m",
+        quote in "['\"]?",
+        (start, end) in ("\u{feff}?(---\n)?", "( +| # note)?(\n|\r\n)"),
+    ) {
+        let config: Config = parse("c.yaml", &format!("{start}zfs:{end}  {key}: {quote}{time}{quote}{end}")).unwrap();
+        assert_eq!(config.zfs.stale_after.get().as_secs(), 5400);
     }
 }

@@ -1,12 +1,13 @@
 //! The key `coverage` of the section `backup:`.
 
 use gjallarhorn_service::secret::SecretFile;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use crate::source::target::Names;
 
 /// Which data is compared with the backups.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// Whether PersistentVolumeClaims are listed. Without it: if a target reads a cluster, or `kubeconfig` is set.

@@ -5,14 +5,16 @@ use jiff::civil::Time;
 use jiff::fmt::strtime::{self, BrokenDownTime};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp, ToSpan as _};
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::file_name::is_no_backup;
 use super::name_pattern::{NamePattern, WILDCARDS};
 
 /// The format of the names of backups.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
+#[schemars(with = "String")]
 pub struct DatedName {
     format: String,
     /// If it has wildcards.

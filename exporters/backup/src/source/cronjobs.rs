@@ -4,6 +4,7 @@ use gjallarhorn_service::Failure;
 use gjallarhorn_service::secret::SecretFile;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::kubernetes::{Resource, Selection, ask};
@@ -16,7 +17,7 @@ pub(crate) const CRONJOBS: Resource =
 const JOBS: Resource = Resource { name: "jobs", ..CRONJOBS };
 
 /// The key `cronjobs` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
     /// Which CronJobs make backups: most do not.

@@ -13,6 +13,7 @@ use gjallarhorn_service::config::Size;
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 use jiff::{SignedDuration, Timestamp};
 use nix::sys::statvfs::statvfs;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::dumps::Dumps;
@@ -42,8 +43,9 @@ const FAST_CLOCK: SignedDuration = SignedDuration::from_mins(10);
 const CANARY_BYTES: usize = 256;
 
 /// The key `files` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "Keys")]
+#[schemars(with = "Keys")]
 pub struct Config {
     kind: Kind,
     /// The file or folder.
@@ -61,7 +63,7 @@ enum Kind {
     Tree,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Keys {
     marker: Option<PathBuf>,

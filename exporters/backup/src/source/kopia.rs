@@ -11,6 +11,7 @@ use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use schemars::JsonSchema;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
@@ -27,10 +28,11 @@ const SOURCES: &str = "/api/v1/control/sources";
 const STATUS: &str = "/api/v1/control/status";
 
 /// The key `kopia` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
     /// The URL of the server.
+    #[serde(deserialize_with = "gjallarhorn_service::config::BaseUrl::one")]
     server: String,
     credentials_file: SecretFile,
     ca_file: Option<PathBuf>,

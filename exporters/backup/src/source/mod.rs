@@ -10,6 +10,7 @@ use gjallarhorn_service::Failure;
 use gjallarhorn_service::secret::SecretFile;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use self::target::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
@@ -129,23 +130,34 @@ macro_rules! kinds {
         }
 
         /// A target as it is written in the configuration file.
-        #[derive(Deserialize)]
+        #[derive(Deserialize, JsonSchema)]
         #[serde(deny_unknown_fields, rename_all = "kebab-case")]
         pub(crate) struct TargetKeys {
-            $($key: Option<$config>,)+
+            $($(#[$about])* $key: Option<$config>,)+
             // Not flattened from `Options`: then an error could not list the known keys.
+            /// The time from one backup to the next.
             every: Option<Interval>,
+            /// Or its schedule, as a cron expression.
             cron: Option<String>,
+            /// The time zone of `cron`.
             timezone: Option<String>,
+            /// How much later than usual it may be complete.
             grace: Option<Grace>,
+            /// How long it may run.
             max_runtime: Option<Runtime>,
+            /// What it is a copy of.
             asset: Option<String>,
+            /// Whether it is in another house.
             offsite: Option<bool>,
+            /// Items that are gone for good.
             #[serde(default)]
             retired: Names,
+            /// The day on which much data was removed on purpose.
             usual_since: Option<String>,
+            /// The claims and datasets that it holds.
             #[serde(default)]
             covers: Names,
+            /// The ZFS pool in which it is stored.
             pool: Option<String>,
         }
 
@@ -174,7 +186,7 @@ macro_rules! kinds {
                         pool: keys.pool,
                         is_offsite: place == Place::Offsite,
                     }),
-                    (None, _) => Err(format!("nothing says where the backups are; add one of {}", KINDS.join(", "))),
+                    (None, _) => Err(format!("nothing says where the backups are; add one of {}, as in `velero: {{}}`", KINDS.join(", "))),
                     (Some(one), Some(other)) => {
                         Err(format!("a target has one source, found both {} and {}", other.kind(), one.kind()))
                     }

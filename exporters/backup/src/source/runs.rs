@@ -5,6 +5,7 @@ use std::time::Duration;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{Open, Paths, Source};
@@ -16,7 +17,7 @@ use crate::parse::run::{Event, Reporter};
 const INTERVAL: Duration = Duration::from_secs(60);
 
 /// The key `runs` of a target. There is nothing to set: the job says the rest.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Config {}
 

@@ -10,6 +10,7 @@ use jiff::civil::Date;
 use jiff::fmt::strtime;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::dumps::{Dump, Dumps, note};
@@ -34,7 +35,7 @@ const MOST_DAYS: usize = 400;
 const EASTERNMOST: SignedDuration = SignedDuration::from_hours(14);
 
 /// The key `s3` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
     bucket: S3Address,
@@ -50,7 +51,7 @@ pub struct Config {
 }
 
 /// The common prefix of the keys. It may contain parts of a date, as in `pg/%Y/%m/`, and wildcards.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 struct Prefix(String);
 

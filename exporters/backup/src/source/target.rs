@@ -3,6 +3,7 @@
 use gjallarhorn_service::config::Span;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{SourceConfig, TargetKeys};
@@ -17,31 +18,23 @@ pub type Grace = Span<0, 2_592_000>;
 pub type Runtime = Span<60, 2_592_000>;
 
 /// One name, or a list of them.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
-#[serde(try_from = "yaml_serde::Value")]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(try_from = "Vec<String>")]
 pub(crate) struct Names(pub(crate) Vec<String>);
 
-impl TryFrom<yaml_serde::Value> for Names {
+impl TryFrom<Vec<String>> for Names {
     type Error = &'static str;
 
-    fn try_from(value: yaml_serde::Value) -> Result<Names, Self::Error> {
-        use yaml_serde::Value;
-        let name = |value: Value| match value {
-            Value::String(name) if !name.trim().is_empty() => Ok(name.trim().to_owned()),
-            Value::Number(name) => Ok(name.to_string()),
-            _ => Err("expected a name or a list of names; write a name with `:`, `,` or `*` in quotes"),
-        };
-        match value {
-            Value::Null => Ok(Names::default()),
-            Value::Sequence(names) => names.into_iter().map(name).collect::<Result<_, _>>().map(Names),
-            one => Ok(Names(vec![name(one)?])),
-        }
+    fn try_from(names: Vec<String>) -> Result<Names, Self::Error> {
+        let names: Vec<String> = names.iter().map(|name| name.trim().to_owned()).collect();
+        if names.iter().any(String::is_empty) { Err("one of the names is empty") } else { Ok(Names(names)) }
     }
 }
 
 /// A backup that somebody relies on.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "TargetKeys")]
+#[schemars(with = "TargetKeys")]
 pub struct Target {
     /// Where it is read from.
     pub source: SourceConfig,

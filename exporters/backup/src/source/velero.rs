@@ -3,6 +3,7 @@
 use gjallarhorn_service::secret::SecretFile;
 use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::kubernetes::{Resource, Selection, ask};
@@ -18,7 +19,7 @@ const POD_VOLUME_BACKUPS: Resource = Resource { name: "podvolumebackups", ..SCHE
 const DATA_UPLOADS: Resource = Resource { version: "v2alpha1", name: "datauploads", ..SCHEDULES };
 
 /// The key `velero` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     namespace: String,

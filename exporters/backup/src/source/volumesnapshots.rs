@@ -3,6 +3,7 @@
 use gjallarhorn_service::Failure;
 use gjallarhorn_service::secret::SecretFile;
 use jiff::Timestamp;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::kubernetes::{Resource, Selection, ask};
@@ -18,7 +19,7 @@ pub(crate) const SNAPSHOTS: Resource = Resource {
 };
 
 /// The key `volumesnapshots` of a target.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     selector: String,

@@ -2,6 +2,7 @@
 
 use std::num::NonZeroU16;
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use gjallarhorn_service::config::Span;
@@ -10,7 +11,7 @@ use gjallarhorn_service::config::Span;
 const LIMIT: usize = 1000;
 
 /// Which datasets are watched.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default, rename_all = "kebab-case")]
 pub struct Config {
     /// If it is not empty, only these datasets are watched.
@@ -55,7 +56,7 @@ fn covers(patterns: &[Pattern], name: &str) -> bool {
 }
 
 /// The name of a dataset, in which `*` stands for any text. It also means every dataset below.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct Pattern(String);
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::Identity;
@@ -10,7 +11,7 @@ use super::Identity;
 const LONGEST: usize = 16;
 
 /// What people call the bays, by slot or by serial number.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "BTreeMap<String, String>")]
 pub struct Bays(BTreeMap<String, String>);
 

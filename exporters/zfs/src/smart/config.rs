@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 /// The settings of the smart role.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Config {
     /// Disks that are never asked.
@@ -17,7 +18,7 @@ pub struct Config {
 }
 
 /// How a person names a disk: its serial number, its name in `/dev/disk/by-path`, or `megaraid,N`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct DiskKey(pub(super) String);
 
@@ -35,7 +36,7 @@ impl TryFrom<String> for DiskKey {
 }
 
 /// A type of device, as smartctl calls it.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 pub struct DeviceType(pub(super) String);
 

@@ -76,15 +76,19 @@ fn keys(program: &Path, path: &[&str], lines: &mut Lines) -> Result<()> {
         list.split('`').skip(1).step_by(2).map(str::to_owned).collect()
     };
     let as_map = error(json!({"zz": [[[]]]}))?;
-    let below = match known(&as_map) {
+    // One value may stand for a list, so only a mistake inside a list shows that there is one.
+    let lists = path.iter().filter(|key| **key == "[]").count();
+    let is_list =
+        path.last().is_some_and(|key| *key != "[]") && error(json!([{"zz": [[[]]]}]))?.matches("[0]").count() > lists;
+    let mut below = match known(&as_map) {
         names if !names.is_empty() => names,
         _ if as_map.contains(".zz") => vec!["*".to_owned()],
-        _ if as_map.contains("expected a list") => vec!["[]".to_owned()],
         _ => {
             lines.extend(known(&error(json!("zz"))?).iter().map(|value| format!("key {}: {value}", path.join("."))));
             Vec::new()
         }
     };
+    below.extend(is_list.then(|| "[]".to_owned()));
     for key in &below {
         let path = [path, &[key]].concat();
         lines.insert(format!("key {}", path.join(".")));

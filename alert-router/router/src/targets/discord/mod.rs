@@ -20,6 +20,7 @@ use anyhow::{Context, Result, bail};
 use gjallarhorn_client::{Client, Method, Proxies, Settings};
 use gjallarhorn_engine::{Capabilities, Mentions, Severity, Target};
 use gjallarhorn_service::secret::{SecretFile, environment};
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{BoxFuture, Section, TestMessage};
@@ -29,7 +30,7 @@ use request::{Body, send};
 use webhook_url::WebhookUrl;
 
 /// One Discord webhook.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Discord {
     /// A file with the webhook URL. Whoever knows the URL can post.
@@ -49,7 +50,7 @@ pub struct Discord {
 }
 
 /// Who is mentioned.
-#[derive(Clone, Debug, Default, PartialEq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct MentionsBySeverity {
     /// For critical alerts.
@@ -59,7 +60,7 @@ pub struct MentionsBySeverity {
 }
 
 /// The Discord ids to mention.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub struct Mention {
     /// Role ids.

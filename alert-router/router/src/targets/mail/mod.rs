@@ -4,6 +4,7 @@
 //! never more than one recipient per transaction, because a server that refuses one must not keep the others waiting.
 
 pub mod message;
+mod recipients;
 mod setup;
 pub mod smtp;
 pub mod smtp_error;
@@ -15,11 +16,13 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use gjallarhorn_engine::{Capabilities, Target};
+use gjallarhorn_service::address::host_and_port;
 use gjallarhorn_service::clock::Timestamp;
 use gjallarhorn_service::config::Span;
 use gjallarhorn_service::secret::SecretFile;
 use lettre::Address;
 use lettre::message::Mailbox;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{BoxFuture, Section, TestMessage};
@@ -29,7 +32,7 @@ use smtp::{Session, is_this_machine};
 use transport::{Recipient, SmtpServer};
 
 /// The mail server and the recipients.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Mail {
     /// The server that accepts our mails.
@@ -37,11 +40,13 @@ pub struct Mail {
     /// The sender's address, optionally with a name.
     pub from: String,
     /// The recipients: a name for routes and metrics, and the address.
+    #[serde(deserialize_with = "recipients::named")]
+    #[schemars(extend("type" = ["object", "array", "string"]))]
     pub to: BTreeMap<String, String>,
 }
 
 /// The server that accepts our mails.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(from = "WrittenServer")]
 pub struct MailServer {
     /// Its host name, which its certificate must contain.
@@ -63,7 +68,7 @@ pub struct MailServer {
 }
 
 /// [`MailServer`] in the file, where the default of `tls` depends on the port.
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 struct WrittenServer {
     host: String,
@@ -81,6 +86,10 @@ struct WrittenServer {
 impl From<WrittenServer> for MailServer {
     fn from(written: WrittenServer) -> MailServer {
         let WrittenServer { host, port, tls, username, password_file, extra_root_file, hello, deadline } = written;
+        let (host, port) = match (host_and_port(&host), port) {
+            (Some((name, Some(port))), None) => (name.to_owned(), Some(port)),
+            _ => (host, port),
+        };
         let tls = tls.unwrap_or(if port == Some(465) { Tls::Tls } else { Tls::Starttls });
         MailServer { host, port, tls, username, password_file, extra_root_file, hello, deadline }
     }
@@ -91,7 +100,7 @@ fn default_deadline() -> Span<5, 300> {
 }
 
 /// How the connection to the mail server is encrypted.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(rename_all = "lowercase")]
 pub enum Tls {
     /// STARTTLS. Without it no mail is sent.

@@ -11,6 +11,7 @@ use anyhow::{Context, Result, bail};
 use gjallarhorn_client::{Client, Delivery as Sent, Error, ErrorKind, Method, Proxies, Request, Response, Settings};
 use gjallarhorn_engine::{Capabilities, Draft, Notification, Outcome, PushMessage, Target};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
+use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -20,7 +21,7 @@ use crate::secrets::{Credentials, Secrets};
 use crate::worker::{Delivery, Transport, Workers};
 
 /// One topic.
-#[derive(Clone, Debug, PartialEq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Ntfy {
     /// A file with the URL of the topic. Whoever knows the URL of an open topic can read and write it.

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use anyhow::Result;
 use gjallarhorn_engine::{Draft, Notification, Outcome, Target};
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::Section;
@@ -24,7 +25,7 @@ pub use crate::previews as messages;
 pub const NAME: &str = crate::names::PREVIEW;
 
 /// Whether the router's own page shows what was sent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(transparent)]
 pub struct Preview(pub bool);
 

@@ -73,13 +73,13 @@ fn a_pool_that_may_not_answer_is_not_asked() {
     for (state, kind) in [("SUSPENDED", FailureKind::Refused), ("TRANSITIONING", FailureKind::Refused)] {
         let kernel = Fake { end: Errno::ESRCH as i32, ..Fake::default() };
         assert_eq!(names(&kernel, state).unwrap_err().kind, kind, "{state}");
-        assert_eq!(*lock(&kernel.asked), []);
+        assert_eq!(*lock(&kernel.asked), [0_u64; 0]);
     }
     let kernel = Fake::default();
     let root = machine("ONLINE");
     let mut datasets = Datasets::new(Machine::new(root.path()), Box::new(kernel.clone()));
     assert_eq!(datasets.properties("usb/data@a").unwrap_err().kind, FailureKind::Absent, "the pool is not imported");
-    assert_eq!(*lock(&kernel.asked), []);
+    assert_eq!(*lock(&kernel.asked), [0_u64; 0]);
     assert_eq!(datasets.properties("tank/gone").unwrap(), None);
     assert_eq!(*lock(&kernel.asked), [u64::MAX]);
 }

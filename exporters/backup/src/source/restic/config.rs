@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use gjallarhorn_service::secret::SecretFile;
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::Restic;
@@ -12,8 +13,9 @@ use crate::source::store::{Access, Address};
 use crate::source::{Method, Open, Paths, Source};
 
 /// The key `restic` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "Keys")]
+#[schemars(with = "Keys")]
 pub struct Config {
     pub(super) repository: Address,
     access: Access,
@@ -23,7 +25,7 @@ pub struct Config {
     pub(super) group_by: Option<GroupBy>,
 }
 
-#[derive(Deserialize)]
+#[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct Keys {
     repository: Address,

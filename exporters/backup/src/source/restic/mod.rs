@@ -210,7 +210,11 @@ impl Restic {
             match parsed.map_err(|error| error.to_string()).and_then(fits) {
                 Ok(file) => {
                     let _one_at_a_time = lock(&PASSWORD_TEST);
-                    if let Some(key) = file.open(attempt.password.reveal()) {
+                    // restic itself takes quotes in the file for a part of the password.
+                    let (written, password) = (attempt.password.as_written(), attempt.password.reveal());
+                    if let Some(key) =
+                        file.open(written).or_else(|| file.open(Some(password).filter(|one| *one != written)?))
+                    {
                         return Ok(key);
                     }
                 }

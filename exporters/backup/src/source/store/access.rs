@@ -49,7 +49,7 @@ impl Credentials {
             let (key, value) = line.strip_prefix("export ").unwrap_or(line).split_once('=')?;
             key.trim().eq_ignore_ascii_case(name).then(|| Secret::new(value.trim().trim_matches(['"', '\''])))
         };
-        self.text.reveal().lines().find_map(value)
+        self.text.as_written().lines().find_map(value)
     }
 
     /// The value of a variable.

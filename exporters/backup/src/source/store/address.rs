@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::str::FromStr;
 
 use gjallarhorn_client::{Method, Request};
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::place::storage_at;
@@ -14,8 +15,9 @@ use crate::model::Storage;
 const AMAZON: &str = "https://s3.amazonaws.com";
 
 /// The address of a repository. It never contains a password.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
+#[schemars(with = "String")]
 pub enum Address {
     /// `/srv/restic`: a folder of this machine.
     Folder(PathBuf),
@@ -35,8 +37,9 @@ pub struct RestAddress {
 }
 
 /// A bucket, or the part of it below a prefix.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
+#[schemars(with = "String")]
 pub struct S3Address {
     /// Scheme, host and port of the server.
     pub(crate) server: String,

@@ -8,6 +8,7 @@
 //!   which are copies. The list of all datasets and `discover` use them too.
 //! - [`child`]: the child process that asks the kernel, shared by all. [`check`]: what the verb `check` asks it.
 
+use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::{Open, Paths, Source};
@@ -31,7 +32,7 @@ pub(crate) mod tree;
 use reader::Reader;
 
 /// The key `zfs` of a target.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Config {
     dataset: Name,
@@ -48,7 +49,7 @@ pub struct Config {
 }
 
 /// The name of a dataset.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
 #[serde(try_from = "String")]
 struct Name(String);
 

@@ -4,10 +4,11 @@ use std::fmt;
 use std::net::IpAddr;
 
 use gjallarhorn_service::address::host_and_port;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// A URL with nothing but scheme, host and port.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Deserialize, Serialize, JsonSchema)]
 #[serde(try_from = "String", into = "String")]
 pub struct Endpoint {
     /// Whether the scheme is `https`.

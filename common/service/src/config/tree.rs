@@ -1,0 +1,158 @@
+//! A YAML file as a tree that has each value as it was typed.
+//!
+//! The YAML library gives either the type of a value or its text (`1.10`, `0x1f`), and a line only with an error. So the text is read
+//! once for the shape, once for the texts, and after a mistake once more for its line.
+
+use std::cell::Cell;
+use std::fmt;
+
+use serde::de::{self, DeserializeSeed, Deserializer, EnumAccess, MapAccess, SeqAccess, Visitor};
+use yaml_serde::Error;
+
+/// The most keys and values. Aliases can make many of a short text.
+const MOST_NODES: usize = 200_000;
+
+/// A key or a value.
+#[derive(Debug)]
+pub(super) struct Node {
+    /// Its place in the file, counted in nodes.
+    pub(super) id: usize,
+    /// Empty for a list or a map.
+    pub(super) text: String,
+    pub(super) value: Value,
+}
+
+/// What YAML takes a node for.
+#[derive(Debug)]
+pub(super) enum Value {
+    Null,
+    Bool(bool),
+    Unsigned(u64),
+    Signed(i64),
+    Float(f64),
+    Text,
+    List(Vec<Node>),
+    Map(Vec<(Node, Node)>),
+}
+
+pub(super) fn read(text: &str) -> Result<Node, Error> {
+    let mut root = Shape(&Cell::new(0)).deserialize(yaml_serde::Deserializer::from_str(text))?;
+    Texts { node: &mut root, fail_at: None }.deserialize(yaml_serde::Deserializer::from_str(text))?;
+    Ok(root)
+}
+
+/// The line of a node, from 1.
+pub(super) fn line(text: &str, root: &mut Node, id: usize) -> usize {
+    let error = Texts { node: root, fail_at: Some(id) }.deserialize(yaml_serde::Deserializer::from_str(text)).err();
+    error.and_then(|error| error.location()).map_or(1, |place| place.line())
+}
+
+/// Reads a node without its text, and counts.
+#[derive(Clone, Copy)]
+struct Shape<'a>(&'a Cell<usize>);
+
+impl<'de> DeserializeSeed<'de> for Shape<'_> {
+    type Value = Node;
+
+    fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<Node, D::Error> {
+        let id = self.0.replace(self.0.get() + 1);
+        if id >= MOST_NODES {
+            return Err(de::Error::custom(format!("the file has more than {MOST_NODES} keys and values")));
+        }
+        Ok(Node { id, text: String::new(), value: input.deserialize_any(self)? })
+    }
+}
+
+macro_rules! scalars {
+    ($($visit:ident($($name:tt: $type:ty)?) => $value:expr,)+) => {
+        $(fn $visit<E>(self $(, $name: $type)?) -> Result<Value, E> {
+            Ok($value)
+        })+
+    };
+}
+
+impl<'de> Visitor<'de> for Shape<'_> {
+    type Value = Value;
+
+    fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("a value")
+    }
+
+    scalars! {
+        visit_unit() => Value::Null,
+        visit_none() => Value::Null,
+        visit_bool(value: bool) => Value::Bool(value),
+        visit_u64(value: u64) => Value::Unsigned(value),
+        visit_i64(value: i64) => Value::Signed(value),
+        visit_f64(value: f64) => Value::Float(value),
+        visit_u128(_: u128) => Value::Text,
+        visit_i128(_: i128) => Value::Text,
+        visit_str(_: &str) => Value::Text,
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<Value, A::Error> {
+        std::iter::from_fn(|| items.next_element_seed(self).transpose()).collect::<Result<_, _>>().map(Value::List)
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut keys: A) -> Result<Value, A::Error> {
+        std::iter::from_fn(|| keys.next_entry_seed(self, self).transpose()).collect::<Result<_, _>>().map(Value::Map)
+    }
+
+    fn visit_enum<A: EnumAccess<'de>>(self, _: A) -> Result<Value, A::Error> {
+        Err(de::Error::custom("YAML takes a value that begins with `!` for a tag, and there are none here"))
+    }
+}
+
+/// Fills in the texts of a node, or fails at the node `fail_at`.
+struct Texts<'a> {
+    node: &'a mut Node,
+    fail_at: Option<usize>,
+}
+
+impl<'de> DeserializeSeed<'de> for Texts<'_> {
+    type Value = ();
+
+    fn deserialize<D: Deserializer<'de>>(self, input: D) -> Result<(), D::Error> {
+        match self.node.value {
+            _ if self.fail_at == Some(self.node.id) => input.deserialize_any(Nothing),
+            Value::List(_) | Value::Map(_) => input.deserialize_any(self),
+            _ => input.deserialize_str(self),
+        }
+    }
+}
+
+impl<'de> Visitor<'de> for Texts<'_> {
+    type Value = ();
+
+    fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("a value")
+    }
+
+    fn visit_str<E>(self, text: &str) -> Result<(), E> {
+        text.clone_into(&mut self.node.text);
+        Ok(())
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut input: A) -> Result<(), A::Error> {
+        let (Value::List(items), fail_at) = (&mut self.node.value, self.fail_at) else { return Ok(()) };
+        items.iter_mut().try_for_each(|node| input.next_element_seed(Texts { node, fail_at }).map(drop))
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, mut input: A) -> Result<(), A::Error> {
+        let (Value::Map(entries), fail_at) = (&mut self.node.value, self.fail_at) else { return Ok(()) };
+        entries.iter_mut().try_for_each(|(key, value)| {
+            input.next_entry_seed(Texts { node: key, fail_at }, Texts { node: value, fail_at }).map(drop)
+        })
+    }
+}
+
+/// Refuses every value.
+struct Nothing;
+
+impl Visitor<'_> for Nothing {
+    type Value = ();
+
+    fn expecting(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_str("nothing")
+    }
+}
