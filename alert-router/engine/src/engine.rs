@@ -4,8 +4,10 @@ use crate::apply;
 use crate::apply::format_1::Format1Event;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
+use crate::learned::Learned;
 use crate::names::{AlertKey, AttemptId, GroupId, TargetName};
 use crate::notification::Notification;
+use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
 use crate::render::{self, Draft, FiringGroup};
@@ -137,6 +139,33 @@ impl Engine {
     /// The same for a target that accepts only few more messages: all notifications of a kind are combined into one.
     pub fn next_combined(&self, target: &TargetName, now: Timestamp) -> Next {
         plan::next(&self.state, &self.policy, target, now, 1)
+    }
+
+    /// The same as [`Engine::next`], or with `combine` as [`Engine::next_combined`], for a router that may have a partner. `view` is
+    /// `None` unless the partner was asked within the last seconds; nothing is sent then.
+    pub fn next_beside(&self, target: &TargetName, now: Timestamp, combine: bool, view: Option<&PartnerView>) -> Next {
+        partner::next(&self.state, &self.policy, (target, now, if combine { 1 } else { self.policy.storm }), view)
+    }
+
+    /// The answer to a partner. Leave out the groups if it has got them, and no event was applied since.
+    pub fn report(&self, now: Timestamp, with_groups: bool) -> PartnerReport {
+        partner::report(&self.state, &self.policy, now, with_groups)
+    }
+
+    /// The event that follows from the partner's last answer, if any.
+    pub fn learn(&self, view: &PartnerView) -> Option<Event> {
+        let learned: Learned = partner::learn(&self.state, &self.policy, view)?;
+        Some(Event::Learned { learned: Box::new(learned) })
+    }
+
+    /// Whether the partner of the policy has ever answered.
+    pub fn has_seen_partner(&self) -> bool {
+        self.policy.partner.as_ref().is_some_and(|partner| self.state.partner.seen.as_ref() == Some(&partner.name))
+    }
+
+    /// Whether the alert about the partner fires.
+    pub fn is_partner_down(&self) -> bool {
+        self.state.is_partner_down()
     }
 
     /// When an [`Event::Clock`] will change something; `None` if there is no timer.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::learned::Learned;
 use crate::names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 use crate::notification::Notification;
 use crate::time::Timestamp;
@@ -112,6 +113,23 @@ pub enum Event {
         group: GroupId,
         /// Why it sends none; `None` if it sends them again.
         suppression: Option<Suppression>,
+    },
+    /// The partner answers, for the first time or again.
+    PartnerSeen {
+        /// Its name.
+        name: String,
+    },
+    /// The partner has not answered for too long. This causes an alert.
+    PartnerDown {
+        /// Its name.
+        name: String,
+        /// Why the last question failed, for people.
+        reason: String,
+    },
+    /// The partner has sent notifications, or knows of an end or of what a person has done.
+    Learned {
+        /// What [`crate::Engine::learn`] returned.
+        learned: Box<Learned>,
     },
     /// A timer has expired; see [`crate::Engine::wake_at`].
     Clock,

@@ -84,14 +84,18 @@
 //!
 //! `webhook` parses the body, `policy` routes the alerts, `state` is the data and `apply` changes it. `plan` decides what a
 //! target is sent next. `describe` describes alerts in plain text, `render` makes the messages for Discord and mail.
+//! `partner` compares the state with that of a second router.
 
 mod apply;
 mod decision;
 mod describe;
+mod ending;
 mod engine;
 mod event;
+mod learned;
 mod names;
 pub mod notification;
+mod partner;
 pub mod plan;
 pub mod policy;
 mod preview;
@@ -105,12 +109,14 @@ pub use apply::format_1::Format1Event;
 pub use decision::{Decision, DecisionKind};
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, TargetStatus};
 pub use event::{Event, Outcome, Suppression};
+pub use learned::Learned;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};
 pub use notification::{Digest, Kind, Notification, NotifiedGroup};
+pub use partner::{PartnerReport, PartnerTarget, PartnerView};
 pub use plan::Next;
 pub use policy::{
-    Action, ActionLinks, Bounds, Capabilities, Fallback, InhibitRule, Matcher, MatcherError, Mentions, Policy,
-    QuietHours, Reminders, Route, RouteMatch, Severity, Target,
+    Action, ActionLinks, Bounds, Capabilities, Fallback, InhibitRule, Matcher, MatcherError, Mentions, Partner,
+    PartnerRole, Policy, QuietHours, Reminders, Route, RouteMatch, Severity, Target,
 };
 pub use preview::{Preview, preview};
 pub use render::{

@@ -64,6 +64,16 @@ pub struct NotifiedGroup {
     pub unknown: bool,
 }
 
+/// A message that can be edited.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct MainMessage {
+    pub(crate) id: String,
+    pub(crate) link: Option<String>,
+    pub(crate) posted_at: Timestamp,
+    /// When it was last posted or edited.
+    pub(crate) updated_at: Timestamp,
+}
+
 /// The kinds of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Kind {

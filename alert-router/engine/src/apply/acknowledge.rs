@@ -3,8 +3,9 @@
 use super::Context;
 use crate::decision::DecisionKind;
 use crate::event::Suppression;
+use crate::learned::next_version;
 use crate::names::GroupId;
-use crate::state::State;
+use crate::state::{Group, State};
 use crate::text::day_and_time;
 
 impl State {
@@ -12,7 +13,10 @@ impl State {
     pub(super) fn acknowledge(&mut self, context: &mut Context<'_>, id: &GroupId) {
         let at = context.at;
         if self.groups.get(id).is_some_and(|group| group.open) {
-            self.update_group(context.policy, id, |group| group.acknowledged_at = Some(at));
+            self.update_group(context.policy, id, |group| {
+                group.acknowledged_at = Some(at);
+                group.count_acknowledgement(context);
+            });
             self.record_step(context, id, DecisionKind::Acknowledged, "somebody is on it".to_owned());
         }
     }
@@ -34,12 +38,21 @@ impl State {
     }
 
     /// Adds what happened to the message of a group, also if it is an old one, and to the ledger.
-    fn record_step(&mut self, context: &mut Context<'_>, id: &GroupId, what: DecisionKind, text: String) {
+    pub(super) fn record_step(&mut self, context: &mut Context<'_>, id: &GroupId, what: DecisionKind, text: String) {
         let (at, max_entries) = (context.at, context.policy.bounds.timeline);
         self.update_group(context.policy, id, |group| {
             group.record_state_change(at);
             group.add_to_timeline(at, &text, max_entries);
         });
         context.log.record(what, text).group(id).alerts([]);
+    }
+}
+
+impl Group {
+    /// A person has changed `acknowledged_at`, which a partner must learn.
+    fn count_acknowledgement(&mut self, context: &Context<'_>) {
+        if context.policy.is_pair() {
+            self.acknowledgement_version = next_version(self.acknowledgement_version, context.at);
+        }
     }
 }

@@ -116,6 +116,7 @@ impl State {
             delivery.shows_unknown = is_unknown;
             delivery.sent_revision = revision;
             delivery.end_sent = !open;
+            delivery.given_up = context.policy.is_pair();
             if !(open && is_edit) {
                 delivery.announced_revision = revision;
                 delivery.sent_severity = delivery.sent_severity.max(Some(severity));
@@ -138,6 +139,7 @@ impl State {
             sender.heartbeats.iter_mut().for_each(|heartbeat| heartbeat.shift(by_ms));
         }
         self.maintenance.values_mut().for_each(shift);
+        self.partner.orders.values_mut().for_each(|order| shift(&mut order.until));
         self.target_states.values_mut().for_each(|target_state| target_state.shift(by_ms));
         self.groups.values_mut().for_each(|group| group.shift(by_ms));
         self.rebuild_index(context.policy);

@@ -6,6 +6,7 @@ use std::time::Duration;
 use super::Context;
 use super::changes::add_to_timeline;
 use crate::decision::DecisionKind;
+use crate::learned::End;
 use crate::names::{AlertKey, GroupId};
 use crate::state::certainty::{Doubt, Ending, Reason};
 use crate::state::{Group, TrackedAlert};
@@ -149,6 +150,8 @@ impl Group {
     /// Closes the episode, in which nothing fires any more.
     pub(super) fn close(&mut self, context: &mut Context<'_>, id: &GroupId) {
         (self.open, self.stale, self.closed_at) = (false, false, Some(context.at));
+        let at = self.ended_at().unwrap_or(context.at);
+        self.end = context.policy.is_pair().then(|| End { ending: self.ending(), at });
         let not_recovered = match self.ending() {
             Ending::Recovered => None,
             Ending::Removed => Some((DecisionKind::Removed, "what an alert was about is gone")),

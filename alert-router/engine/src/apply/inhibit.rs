@@ -145,8 +145,8 @@ impl State {
                 || targets(source).is_some_and(|targets| wanted.keys().all(|target| targets.contains_key(target)))
         };
         let is_reported = |source: &&AlertRef| {
-            self.groups.get(&source.group).is_some_and(|group| at.since(group.last_webhook_at) < MAX_SILENCE)
-                || self.inhibitions.is_in_doubt_under(alert, source)
+            let is_recent = |group: &Group| at.since(group.last_webhook_at) < MAX_SILENCE || group.is_about_partner();
+            self.groups.get(&source.group).is_some_and(is_recent) || self.inhibitions.is_in_doubt_under(alert, source)
         };
         let held_until =
             |alert: &AlertRef| self.groups.get(&alert.group)?.maintenance_until.filter(|until| *until > at);

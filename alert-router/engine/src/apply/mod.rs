@@ -19,6 +19,7 @@ mod maintenance;
 mod merge;
 mod outcome;
 mod own_alerts;
+mod partner;
 mod reminder;
 mod table;
 mod unknown;
@@ -69,13 +70,16 @@ pub(crate) fn apply(state: &mut State, policy: &Policy, at: Timestamp, event: &E
         Event::TableFull => state.report_full_table(context),
         Event::ClockSet { by_ms } => state.clock_set(context, *by_ms),
         Event::Resumed { target } => state.resume(context, target),
-        Event::Maintenance { host, until } => state.maintain(context, host, *until),
+        Event::Maintenance { host, until } => state.order_maintenance(context, host, *until),
         Event::Gone { source, alerts } => state.end_gone(context, source, alerts),
         Event::Listed { source, alerts } => state.record_listed(context, source, alerts),
         Event::Reported { source, watchdog } => state.read_listed_watchdog(context, source, watchdog),
         Event::Removed { group } => state.remove_unknown(context, group),
         Event::Acknowledged { group } => state.acknowledge(context, group),
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
+        Event::PartnerSeen { name } => state.partner_seen(context, name),
+        Event::PartnerDown { name, reason } => state.partner_down(context, name, reason),
+        Event::Learned { learned } => state.learn(context, learned),
         Event::Clock => state.tick(context),
     }
     log.into_decisions()
@@ -106,6 +110,7 @@ impl State {
         }
         self.rebuild_index(policy);
         self.review_inhibitions(context);
+        self.forget_other_partners(context);
     }
 }
 

@@ -211,8 +211,10 @@ impl State {
             let decision = context.log.record(DecisionKind::MessageDeleted, "the message no longer exists");
             decision.group(&notified.group).target(target).alerts([]);
         }
+        let is_pair = context.policy.is_pair();
         self.update_groups(context.policy, notification, |group, _| {
-            group.delivery_state_mut(target).main_message = None;
+            let delivery = group.delivery_state_mut(target);
+            delivery.deleted_message = delivery.main_message.take().map(|message| message.id).filter(|_| is_pair);
         });
     }
 }
@@ -292,6 +294,7 @@ impl Group {
         // An alert that fires again needs another message about its end.
         delivery.end_sent &= !(open && notification.announces());
         delivery.sent_at = Some(at);
+        delivery.given_up &= notification.is_edit();
         if !notification.is_edit() {
             delivery.announced_revision = delivery.announced_revision.max(notified.revision);
             delivery.sent_severity = delivery.sent_severity.max(Some(notified.severity));

@@ -23,23 +23,26 @@ pub(super) fn route(labels: &Labels, policy: &Policy) -> RouteMatch {
 }
 
 /// One alert about the router's own state.
-struct OwnAlert<'a> {
-    name: &'a str,
-    severity: Severity,
+pub(super) struct OwnAlert<'a> {
+    pub(super) name: &'a str,
+    pub(super) severity: Severity,
     /// What it is about. Alerts with the same value belong to one group.
-    about: String,
-    summary: String,
-    action: String,
+    pub(super) about: String,
+    pub(super) summary: String,
+    pub(super) action: String,
     /// The text for its end.
-    resolved: String,
+    pub(super) resolved: String,
     /// The reason in full, because the summary is cut to fit on a lock screen.
-    description: Option<&'a str>,
+    pub(super) description: Option<&'a str>,
+    /// The host whose maintenance holds it back.
+    pub(super) host: Option<&'a str>,
 }
 
 impl OwnAlert<'_> {
     fn alert(&self, status: Status, at: Timestamp) -> Alert {
         let texts = [("summary", &*self.summary), ("action", &self.action), ("over", &self.resolved)];
         let texts = texts.into_iter().chain(self.description.map(|text| ("description", text)));
+        let texts = texts.chain(self.host.map(|host| ("nodes", host)));
         let labels = [("alertname", self.name), ("severity", self.severity.as_str()), ("about", &self.about)];
         Alert {
             status,
@@ -69,6 +72,7 @@ fn sender_silent(sender: &str, since: Timestamp, at: Timestamp) -> OwnAlert<'sta
         action: "Check that Prometheus and Alertmanager run, and that they reach the router".to_owned(),
         resolved: format!("alerts from {sender} arrive again"),
         description: None,
+        host: None,
     }
 }
 
@@ -85,6 +89,7 @@ fn rules_missing(sender: &str) -> OwnAlert<'static> {
         description: Some(
             "Prometheus sends only the Watchdog alert of another project. Without the operator, check `rule_files` in prometheus.yml.",
         ),
+        host: None,
     }
 }
 
@@ -97,6 +102,7 @@ fn webhooks_unreadable<'a>(sender: &str, reason: &'a str) -> OwnAlert<'a> {
         action: "Compare the sender's webhook settings with docs; the bytes are kept in quarantine".to_owned(),
         resolved: format!("alerts from {sender} can be read again"),
         description: Some(reason),
+        host: None,
     }
 }
 
@@ -109,6 +115,7 @@ fn table_full(groups: usize) -> OwnAlert<'static> {
         action: "In Alertmanager, silence what repeats, or group by fewer labels (`group_by`)".to_owned(),
         resolved: "alert router has room for new alerts again".to_owned(),
         description: None,
+        host: None,
     }
 }
 
@@ -121,6 +128,7 @@ fn target_stopped<'a>(target: &TargetName, reason: &'a str) -> OwnAlert<'a> {
         action: format!("Give {target} a working address or credential, then reload the router"),
         resolved: format!("{target} takes messages again"),
         description: Some(reason),
+        host: None,
     }
 }
 
@@ -133,12 +141,13 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
         action: format!("If nobody works on it, end this with `gjallarhorn-router maintenance {host} 0s`"),
         resolved: format!("{host}: maintenance ended"),
         description: None,
+        host: None,
     }
 }
 
 impl State {
     /// Processes an own alert as if it had arrived in a webhook. The end of one that does not fire is ignored.
-    fn receive_own_alert(&mut self, context: &mut Context<'_>, own_alert: &OwnAlert<'_>, status: Status) {
+    pub(super) fn receive_own_alert(&mut self, context: &mut Context<'_>, own_alert: &OwnAlert<'_>, status: Status) {
         let mut alert = own_alert.alert(status, context.at);
         let id = GroupId(hash([OWN_SOURCE, "", &own_alert.about]));
         let group = self.groups.get(&id).or_else(|| self.groups.get(self.aliases.get(&id)?));

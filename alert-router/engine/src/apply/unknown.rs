@@ -16,6 +16,9 @@ use crate::webhook::evidence::{Finding, Report};
 
 /// How long the end of an alert without evidence waits for the end of the Watchdog alert.
 const END_WAIT: Duration = Duration::from_secs(115);
+/// The same with two Prometheus and two Alertmanagers. A machine that was frozen ends its alerts when it wakes up. The other Prometheus
+/// sends them again within 75 seconds, and Alertmanager passes that on within 75 more.
+const SHARED_END_WAIT: Duration = Duration::from_secs(180);
 /// An alert expires at least so long after its Prometheus has stopped, which sends it about every 75 seconds.
 const STOPPED_BEFORE: Duration = Duration::from_secs(150);
 /// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.
@@ -204,6 +207,9 @@ fn end_of_lost(
         let has_waited = |heartbeat: &Heartbeat| heartbeat.arrived_at.since(since(heartbeat)) >= LONG_ENOUGH;
         return heartbeats.running(alert).any(has_waited).then_some(not_reported);
     }
+    if heartbeats.are_shared && at.since(doubt.noticed_at) < SHARED_END_WAIT {
+        return None;
+    }
     let dropped_at = alert.certainty.as_ref()?.dropped_at.unwrap_or(at);
     let was_alive = |heartbeat: &&Heartbeat| match heartbeat.evaluated {
         Some(evaluated) if evaluated > dropped_at => true,
@@ -240,7 +246,8 @@ impl Group {
     fn next_review(&self, heartbeats: &Heartbeats, at: Timestamp) -> Option<Timestamp> {
         let times = |alert: &TrackedAlert| {
             let doubt = alert.doubt().filter(|doubt| self.open && doubt.reason != Reason::NoData)?;
-            let waits = [END_WAIT, UNKNOWN_AFTER].map(|wait| doubt.noticed_at.after(wait));
+            let end_wait = if heartbeats.are_shared { SHARED_END_WAIT } else { END_WAIT };
+            let waits = [end_wait, UNKNOWN_AFTER].map(|wait| doubt.noticed_at.after(wait));
             let settled = heartbeats.running(alert).filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
             waits.into_iter().chain(settled).chain([at.after(REVIEW)]).filter(|time| *time > at).min()
         };

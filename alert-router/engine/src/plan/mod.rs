@@ -37,6 +37,16 @@ pub(crate) fn due_since(state: &State, policy: &Policy, target: &TargetName, now
 /// The notification for `target` at `now`: critical alerts first, then warnings, resolved alerts, infos and edits. More than
 /// `max_single` of a kind are combined into one message.
 pub(crate) fn next(state: &State, policy: &Policy, target: &TargetName, now: Timestamp, max_single: usize) -> Next {
+    next_of(state, policy, (target, now, max_single), &|_| Some(now))
+}
+
+/// The same, if `turn` says for each notification from when on it may be sent, or that it may not.
+pub(crate) fn next_of(
+    state: &State,
+    policy: &Policy,
+    (target, now, max_single): (&TargetName, Timestamp, usize),
+    turn: &dyn Fn(&Candidate<'_>) -> Option<Timestamp>,
+) -> Next {
     let Some(target_state) = state.target_states.get(target).filter(|target_state| target_state.in_flight.is_none())
     else {
         return Next::Idle;
@@ -51,9 +61,18 @@ pub(crate) fn next(state: &State, policy: &Policy, target: &TargetName, now: Tim
         // A digest of infos also contains those that could still wait.
         pending = candidates(state, policy, target, Timestamp(i64::MAX));
     }
+    // What is left out may be followed by something that is not ready yet.
+    let mut later = state.unsent(target).map(|(ready_at, ..)| ready_at).find(|ready_at| *ready_at > now);
+    let all = pending.len();
+    pending.retain(|candidate| {
+        let from = turn(candidate);
+        later = later.into_iter().chain(from.filter(|from| *from > now)).min();
+        from.is_some_and(|from| from <= now)
+    });
+    let otherwise = later.filter(|_| pending.len() < all).map_or(Next::Idle, Next::WaitUntil);
     let selection = select(pending, target_state, now, max_single);
     compose(selection, policy, target, target_state, now)
-        .map_or(Next::Idle, |notification| Next::Notification(Box::new(notification)))
+        .map_or(otherwise, |notification| Next::Notification(Box::new(notification)))
 }
 
 /// The notifications for a target that may be sent by `until`.
@@ -201,6 +220,8 @@ fn compose(
         candidates.iter().zip(&deliveries).map(|(candidate, delivery)| notified_group(candidate, kind, delivery));
     let failures: Vec<&Failures> = deliveries.iter().map(|delivery| &delivery.failures).collect();
     let seed = seed(kind, first, first_delivery, target);
+    // Two routers count episodes and revisions by themselves, so the same numbers may mean another notification.
+    let seed = if policy.is_standby() { hash(["standby", &seed]) } else { seed };
     let may_have_arrived = first_delivery.unknown_seed.as_ref() == Some(&seed);
     let unaccepted = first.pending.unaccepted.as_ref();
     let failure_reason = failures.iter().find_map(|failures| failures.reason.clone());

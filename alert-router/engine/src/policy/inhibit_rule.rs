@@ -35,6 +35,12 @@ impl InhibitRule {
         may_match(&self.source_matchers) || may_match(&self.target_matchers)
     }
 
+    /// Whether its source is an alert of this name, and not just any.
+    pub(crate) fn names_source(&self, alertname: &str) -> bool {
+        let mut on_name = self.source_matchers.iter().filter(|matcher| matcher.name() == "alertname");
+        on_name.any(|matcher| matcher.matches_value(alertname) && !matcher.matches_value("AnyOther"))
+    }
+
     pub(crate) fn sides(&self, labels: &Labels) -> Sides {
         let all_match = |matchers: &[Matcher]| matchers.iter().all(|matcher| matcher.matches(labels));
         Sides { source: all_match(&self.source_matchers), target: all_match(&self.target_matchers) }

@@ -3,6 +3,7 @@
 mod action_links;
 mod inhibit_rule;
 mod matcher;
+mod partner;
 mod quiet_hours;
 mod reminders;
 mod route;
@@ -19,6 +20,8 @@ use crate::webhook::Labels;
 pub use action_links::{Action, ActionLinks};
 pub use inhibit_rule::InhibitRule;
 pub use matcher::{Matcher, MatcherError};
+pub(crate) use partner::{ABOUT_PARTNER, PARTNER_DOWN};
+pub use partner::{Partner, PartnerRole};
 pub use quiet_hours::QuietHours;
 pub use reminders::Reminders;
 pub use route::{Fallback, Route, RouteMatch};
@@ -64,6 +67,24 @@ pub struct Policy {
     pub zone: Zone,
     /// The limits of the state.
     pub bounds: Bounds,
+    /// The second router, if there is one.
+    pub partner: Option<Partner>,
+}
+
+impl Policy {
+    /// Whether a second router gets the same webhooks.
+    pub fn is_pair(&self) -> bool {
+        self.partner.as_ref().is_some_and(|partner| partner.role != PartnerRole::Witness)
+    }
+
+    pub(crate) fn is_standby(&self) -> bool {
+        self.partner.as_ref().is_some_and(|partner| partner.role == PartnerRole::Standby)
+    }
+
+    /// Whether a partner's target of this name is the same. A silent one is a page of each router.
+    pub(crate) fn is_shared(&self, target: &TargetName) -> bool {
+        self.targets.get(target).is_some_and(|target| !target.silent)
+    }
 }
 
 /// One target.
@@ -147,6 +168,7 @@ impl Default for Policy {
             action_links: None,
             zone: Zone::default(),
             bounds: Bounds::default(),
+            partner: None,
         }
     }
 }

@@ -82,7 +82,10 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
     };
     consequences::add(&mut content, state, notification);
     consequences::add_causes(&mut content, state, notification);
-    let note = "possibly repeated: an earlier try may have arrived".to_owned();
+    let note = match policy.is_pair() {
+        true => "possibly repeated: the other router may have sent it too".to_owned(),
+        false => "possibly repeated: an earlier try may have arrived".to_owned(),
+    };
     Content { zone: policy.zone.clone(), note: notification.possibly_repeated.then_some(note), ..content }
 }
 

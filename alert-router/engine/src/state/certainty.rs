@@ -5,6 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
+pub(crate) use crate::ending::Ending;
 use crate::time::Timestamp;
 
 /// What is known about an alert besides its status. Most alerts of other rule sets have none.
@@ -48,27 +49,4 @@ pub(crate) enum Reason {
     Lost,
     /// Its sender is silent.
     SenderSilent,
-}
-
-/// How an alert ended. Less certain ones are greater.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) enum Ending {
-    /// Fresh data showed health.
-    #[default]
-    Recovered,
-    /// The thing that it was about is gone on purpose.
-    Removed,
-    /// Prometheus says nothing about it any more.
-    NoLongerReported,
-}
-
-impl Ending {
-    /// The word for people.
-    pub(crate) const fn word(self) -> &'static str {
-        match self {
-            Self::Recovered => "over",
-            Self::Removed => "removed",
-            Self::NoLongerReported => "no longer reported",
-        }
-    }
 }

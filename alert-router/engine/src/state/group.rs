@@ -8,8 +8,9 @@ use serde::{Deserialize, Serialize};
 use super::firing::Firing;
 use super::{DeliveryState, OWN_SOURCE, TrackedAlert};
 use crate::event::Suppression;
+use crate::learned::End;
 use crate::names::{AlertKey, DeliveryId, TargetName};
-use crate::policy::{Policy, QuietHours, Severity};
+use crate::policy::{PARTNER_DOWN, Policy, QuietHours, Severity};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
 
@@ -58,6 +59,12 @@ pub(crate) struct Group {
     /// When a person last said that they work on the alerts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) acknowledged_at: Option<Timestamp>,
+    /// Rises when a person says that, or takes it back. Only with a partner.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub(crate) acknowledgement_version: i64,
+    /// How the last episode ended. Only with a partner, which may have missed it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) end: Option<End>,
     /// Why Alertmanager sends none of its alerts at the moment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) suppression: Option<Suppression>,
@@ -88,6 +95,10 @@ pub(crate) struct Group {
     pub(crate) delivery_states: BTreeMap<TargetName, Box<DeliveryState>>,
     /// Firings of the last day, in the order in which they were received.
     pub(crate) history: Vec<Firing>,
+}
+
+fn is_zero(number: &i64) -> bool {
+    *number == 0
 }
 
 /// A message about a critical alert that a target has refused.
@@ -184,6 +195,16 @@ impl Group {
     /// Whether it is no alert, but the router's notice of a maintenance. That is sent at once, and makes no sound.
     pub(crate) fn is_notice(&self) -> bool {
         self.source == OWN_SOURCE && self.peak_severity == Severity::Info
+    }
+
+    /// Whether the router has made its alerts itself.
+    pub(crate) fn is_own(&self) -> bool {
+        self.source == OWN_SOURCE
+    }
+
+    /// Whether it says that the partner does not answer. Each router sends that by itself.
+    pub(crate) fn is_about_partner(&self) -> bool {
+        self.is_own() && self.alerts.iter().any(|alert| alert.labels.get("alertname") == Some(PARTNER_DOWN))
     }
 
     /// The end of the quiet hours, if `at` is within them.

@@ -80,6 +80,8 @@ pub(crate) struct Heartbeats {
     all: Vec<(Heartbeat, bool)>,
     /// They arrive every few minutes, so it is possible to wait for the next.
     pub(crate) are_frequent: bool,
+    /// Two Prometheus may be behind one of them, so it does not show that the one runs that has dropped an alert.
+    pub(crate) are_shared: bool,
 }
 
 impl Heartbeats {
@@ -121,7 +123,8 @@ impl SenderState {
         let mut intervals =
             self.watchdogs.iter().zip(self.watchdogs.iter().skip(1)).map(|(one, next)| next.since(*one));
         let are_frequent = intervals.any(|interval| FREQUENT.contains(&interval));
-        Heartbeats { all: recent.map(|known| (known.clone(), runs(known))).collect(), are_frequent }
+        let all = recent.map(|known| (known.clone(), runs(known))).collect();
+        Heartbeats { all, are_frequent, are_shared: policy.is_pair() }
     }
 
     /// Records a Watchdog alert, firing or resolved. Returns it if it fires and is no late copy.

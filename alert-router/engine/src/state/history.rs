@@ -76,6 +76,11 @@ impl Group {
         by_alert
     }
 
+    /// The [`alert_hash`] and the start of each firing in the history, the oldest first.
+    pub(crate) fn firings(&self) -> impl Iterator<Item = (u64, Timestamp)> {
+        self.history.iter().map(|firing| (firing.alert, firing.starts_at))
+    }
+
     /// Adds firings to the history. At most `max_firings` are kept, the newest ones.
     pub(crate) fn record_firings(&mut self, keys: &[AlertKey], at: Timestamp, max_firings: usize) {
         if keys.is_empty() {
@@ -119,6 +124,7 @@ impl Group {
     }
 }
 
-fn alert_hash(fingerprint: &str) -> u64 {
+/// What the history, and a partner, call an alert.
+pub(crate) fn alert_hash(fingerprint: &str) -> u64 {
     hash_number([fingerprint])
 }

@@ -6,7 +6,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Group, Inhibition, OWN_SOURCE, TrackedAlert};
+use super::{Group, Inhibition, TrackedAlert};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{InhibitRule, Severity};
 use crate::webhook::Labels;
@@ -76,14 +76,18 @@ impl Inhibitions {
     /// Adds the alerts of a group that began to fire after a revision. Returns them.
     pub(crate) fn add(&mut self, id: &GroupId, group: &Group, rules: &[InhibitRule], revision: u64) -> Vec<AlertRef> {
         let mut added = Vec::new();
-        if !group.open || group.source == OWN_SOURCE || rules.is_empty() {
+        // Nothing inhibits the router's own alerts. That about the partner inhibits others by a rule that names it.
+        let is_own = group.is_own();
+        if !group.open || (is_own && !group.is_about_partner()) || rules.is_empty() {
             return added;
         }
         let mut rules_by_name: BTreeMap<&str, Vec<(usize, &InhibitRule)>> = BTreeMap::new();
         for alert in group.firing().filter(|alert| alert.fired_revision > revision) {
             let name = alert.labels.get("alertname").unwrap_or_default();
-            let concerned = || rules.iter().enumerate().filter(|(_, rule)| rule.may_concern(name)).collect();
-            let entry = Entry::new(alert, rules_by_name.entry(name).or_insert_with(concerned));
+            let is_concerned = |rule: &InhibitRule| if is_own { rule.names_source(name) } else { rule.may_concern(name) };
+            let concerned = || rules.iter().enumerate().filter(|(_, rule)| is_concerned(rule)).collect();
+            let mut entry = Entry::new(alert, rules_by_name.entry(name).or_insert_with(concerned));
+            entry.target_in.retain(|_| !is_own);
             if !entry.source_in.is_empty() || !entry.target_in.is_empty() {
                 let alert = alert_ref(id, alert);
                 // A webhook may contain its end and its beginning.

@@ -12,6 +12,7 @@ pub(crate) mod heartbeat;
 pub(crate) mod history;
 mod index;
 mod inhibitions;
+pub(crate) mod partner;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
 mod unknown;
@@ -55,6 +56,8 @@ pub(crate) struct State {
     /// Alerts can be unknown. Not so while the events of a release that believed every end are replayed.
     #[serde(default)]
     pub(crate) knows_unknown: bool,
+    #[serde(default, skip_serializing_if = "partner::PartnerState::is_empty")]
+    pub(crate) partner: partner::PartnerState,
     #[serde(skip)]
     pub(crate) index: Index,
     #[serde(skip)]
@@ -162,6 +165,16 @@ impl State {
     pub(crate) fn in_flight(&self) -> Vec<AttemptId> {
         let in_flight = self.target_states.values().filter_map(|state| state.in_flight.as_ref());
         in_flight.map(|notification| notification.attempt.clone()).collect()
+    }
+
+    /// The open groups that say that a partner does not answer.
+    pub(crate) fn alerts_about_partner(&self) -> impl Iterator<Item = (&GroupId, &Group)> {
+        let own = self.index.own_alerts.iter().filter_map(|id| self.groups.get_key_value(id));
+        own.filter(|(_, group)| group.open && group.is_about_partner())
+    }
+
+    pub(crate) fn is_partner_down(&self) -> bool {
+        self.alerts_about_partner().next().is_some()
     }
 
     /// The groups about which `target` must still be sent something, and when that may be. The earliest come first.

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+pub(crate) use crate::notification::MainMessage;
 use crate::notification::Notification;
 use crate::policy::Severity;
 use crate::time::Timestamp;
@@ -66,16 +67,12 @@ pub(crate) struct DeliveryState {
     /// When the last message was sent that only said whether there is data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) data_sent_at: Option<Timestamp>,
-}
-
-/// A message that can be edited.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct MainMessage {
-    pub(crate) id: String,
-    pub(crate) link: Option<String>,
-    pub(crate) posted_at: Timestamp,
-    /// When it was last posted or edited.
-    pub(crate) updated_at: Timestamp,
+    /// The last notification was given up, so a partner must not take it as sent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) given_up: bool,
+    /// The id of a main message that no longer exists, although a partner may still name it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) deleted_message: Option<String>,
 }
 
 /// Failed attempts since the last successful one.

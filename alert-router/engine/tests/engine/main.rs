@@ -15,6 +15,7 @@ mod limits;
 mod maintenance;
 mod model;
 mod own;
+mod partner;
 mod public;
 mod push;
 mod quiet_hours;

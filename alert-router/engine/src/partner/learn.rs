@@ -1,0 +1,53 @@
+//! Compares the partner's answer with the own state.
+
+use super::report::KnownGroup;
+use super::told::{has_ended, told};
+use super::view::PartnerView;
+use crate::learned::{Acknowledgement, End, GroupAt, Learned};
+use crate::names::GroupId;
+use crate::plan;
+use crate::policy::Policy;
+use crate::state::{Group, State};
+use crate::time::Timestamp;
+
+/// What has to change here; `None` if nothing does.
+pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Option<Learned> {
+    let at = |id: &GroupId, group: &Group| GroupAt { id: id.clone(), episode: group.episode, revision: group.revision };
+    let orders = view.knowledge.maintenance.iter().filter(|(host, order)| state.partner.is_news(host, **order));
+    let maintenance = orders.map(|(host, order)| (host.clone(), *order)).collect();
+    let mut learned = Learned { maintenance, ..Learned::default() };
+    learned.maintenance.sort_by_key(|(_, order)| order.version);
+    for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
+        for known in view.groups(id, group) {
+            learned.acknowledged.extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
+            learned.ended.extend(end(group, known).map(|found| (at(id, group), found)));
+        }
+    }
+    for target in policy.targets.keys().filter(|target| policy.is_shared(target)) {
+        for candidate in plan::candidates(state, policy, target, Timestamp(i64::MAX)) {
+            let found = told(view, policy, target, &candidate);
+            learned.told.extend(found.map(|found| (at(candidate.id, candidate.group), found)));
+        }
+    }
+    (learned != Learned::default()).then_some(learned)
+}
+
+/// It counts only for alerts that the person has seen.
+fn acknowledgement(group: &Group, known: &KnownGroup) -> Option<Acknowledgement> {
+    let theirs = known.acknowledgement.filter(|theirs| theirs.version > group.acknowledgement_version)?;
+    let was_seen = group.firing().all(|alert| {
+        let began_before = theirs.since.is_none_or(|since| alert.started_at() <= since);
+        known
+            .firing_of(alert)
+            .is_some_and(|(starts_at, lasts)| lasts && (began_before || starts_at == alert.senders_start()))
+    });
+    (known.closed_at.is_none() && was_seen).then_some(theirs)
+}
+
+/// The end that this router has missed. Alertmanager sends it again, unless it was restarted meanwhile. The router's own alerts end
+/// when each router sees that.
+fn end(group: &Group, known: &KnownGroup) -> Option<End> {
+    let is_complete = group.firing().next().is_some() && group.truncated_alerts == 0 && group.dropped_alerts == 0;
+    let is_over = || group.firing().all(|alert| has_ended(known, group, alert));
+    known.end.filter(|_| is_complete && !group.is_own() && is_over())
+}

@@ -1,0 +1,155 @@
+//! Whether the partner has sent a notification that is pending here. Whatever is not certain counts as not sent.
+
+use std::time::Duration;
+
+use super::report::{KnownDelivery, KnownGroup};
+use super::view::PartnerView;
+use crate::learned::{Told, What};
+use crate::names::TargetName;
+use crate::notification::{Digest, Kind, MainMessage};
+use crate::plan::Candidate;
+use crate::policy::Policy;
+use crate::state::history::alert_hash;
+use crate::state::{DeliveryState, Group, TrackedAlert};
+use crate::time::Timestamp;
+
+/// One router may notice the same thing so much later than the other.
+const SLACK: Duration = Duration::from_secs(10);
+
+/// What the partner has sent in the place of a notification.
+pub(super) fn told(
+    view: &PartnerView,
+    policy: &Policy,
+    target: &TargetName,
+    candidate: &Candidate<'_>,
+) -> Option<Told> {
+    let nothing_sent = DeliveryState::default();
+    let own = candidate.group.delivery_state(target).unwrap_or(&nothing_sent);
+    view.groups(candidate.id, candidate.group).find_map(|known| {
+        let theirs = known.targets.get(target)?;
+        let both = Both { group: candidate.group, own, known, theirs, answers: view.targets.is_some() };
+        let what = both.what(candidate, policy)?;
+        // Without a message to edit, the end is complete.
+        let message = both.usable_message().filter(|_| what != What::End).cloned();
+        Some(Told {
+            target: target.clone(),
+            what,
+            sent_at: theirs.sent_at,
+            message,
+            thread_root: theirs.thread_root.clone(),
+        })
+    })
+}
+
+/// Whether the partner's episode, which is over, contained this firing.
+pub(super) fn has_ended(known: &KnownGroup, group: &Group, alert: &TrackedAlert) -> bool {
+    let (Some(closed_at), Some((starts_at, _))) = (known.closed_at, known.firing_of(alert)) else { return false };
+    let began_before =
+        starts_at == alert.senders_start() || known.end.is_some_and(|end| alert.senders_start() < end.at);
+    // An alert can fire again with the same start.
+    began_before && (!alert.firing || group.last_webhook_at < closed_at)
+}
+
+/// One group and one target, as the two routers have them.
+struct Both<'a> {
+    group: &'a Group,
+    own: &'a DeliveryState,
+    known: &'a KnownGroup,
+    theirs: &'a KnownDelivery,
+    /// Otherwise `known` may be old.
+    answers: bool,
+}
+
+impl Both<'_> {
+    fn what(&self, candidate: &Candidate<'_>, policy: &Policy) -> Option<What> {
+        let (group, severity) = (self.group, candidate.pending.severity);
+        let announcement = || What::Announcement { severity, is_outdated: !self.has_same_alerts() };
+        let is_as_severe = self.theirs.severity >= Some(severity);
+        // Only the standby leaves an edit to the other. If both did, each might rely on the other.
+        let has_edited = || policy.is_standby() && self.answers && self.theirs.is_current && self.shows_the_same();
+        match candidate.pending.kind {
+            Kind::Resolved | Kind::ResolvedLate | Kind::Digest(Digest::Infos) if self.has_sent_end() => Some(What::End),
+            Kind::Firing | Kind::Escalated | Kind::Joined => {
+                let is_new = |alert: &&TrackedAlert| alert.fired_revision > self.own.announced_revision;
+                let is_told = match group.uninhibited().any(|alert| is_new(&alert)) {
+                    true => self.knows_all(group.uninhibited().filter(is_new)),
+                    false => self.knows_all(group.uninhibited()),
+                };
+                (is_as_severe && is_told).then(announcement)
+            }
+            Kind::ResolvedLate | Kind::Digest(Digest::Infos) => {
+                let is_new = |alert: &&TrackedAlert| alert.fired_revision > self.own.sent_revision;
+                let new = group.alerts.iter().filter(is_new).filter(|alert| !alert.is_inhibited() && !alert.superseded);
+                (is_as_severe && self.knows_all(new)).then(announcement)
+            }
+            Kind::Reminder => {
+                let interval = group.reminder_interval.unwrap_or_else(|| policy.reminders.interval(severity));
+                let is_recent = self.theirs.sent_at.is_some_and(|at| candidate.pending.since.since(at) < interval / 2);
+                (is_recent && self.knows_all(group.uninhibited())).then(announcement)
+            }
+            Kind::Repost if self.usable_message().is_some() && self.knows_all(group.uninhibited()) => {
+                Some(What::Message)
+            }
+            Kind::Repost => (self.theirs.message.is_none() && has_edited()).then_some(What::Content),
+            Kind::Edit => {
+                let id = |message: &Option<MainMessage>| message.as_ref().map(|message| message.id.clone());
+                (id(&self.own.main_message) == id(&self.theirs.message) && has_edited()).then_some(What::Content)
+            }
+            Kind::Data => {
+                let is_later = self.theirs.data_sent_at > self.own.data_sent_at.map(|at| at.after(SLACK));
+                let unknown = self.theirs.shows_unknown;
+                (is_later && self.shows_the_same()).then_some(What::Data { unknown })
+            }
+            Kind::Resolved | Kind::Digest(_) => None,
+        }
+    }
+
+    /// The partner's main message, unless it was seen to be deleted.
+    fn usable_message(&self) -> Option<&MainMessage> {
+        self.theirs.message.as_ref().filter(|message| self.own.deleted_message.as_ref() != Some(&message.id))
+    }
+
+    /// Whether there are alerts, and the partner's messages have told a person of each.
+    fn knows_all<'a>(&self, alerts: impl Iterator<Item = &'a TrackedAlert>) -> bool {
+        let mut alerts = alerts.peekable();
+        alerts.peek().is_some() && alerts.all(|alert| self.knows(alert))
+    }
+
+    fn knows(&self, alert: &TrackedAlert) -> bool {
+        let (Some(sent_at), Some((starts_at, lasts))) = (self.theirs.sent_at, self.known.firing_of(alert)) else {
+            return false;
+        };
+        let is_sent_since = |at: Timestamp| sent_at.after(SLACK) >= at;
+        let is_same_start = starts_at == alert.senders_start() || starts_at == alert.key.starts_at;
+        let is_same_firing = match self.known.closed_at {
+            Some(_) => has_ended(self.known, self.group, alert),
+            None if alert.firing && !lasts => false,
+            // The partner may have missed the end before it.
+            None if alert.announced_before => is_sent_since(alert.changed_at),
+            // Two Prometheus give the same firing different starts. A notice begins when its router learns of it.
+            None => is_same_start || is_sent_since(alert.started_at()) || (self.answers && self.group.is_notice()),
+        };
+        is_same_firing && self.theirs.untold.binary_search(&alert_hash(&alert.key.fingerprint)).is_err()
+    }
+
+    /// Whether both episodes are over, and the partner has sent all that it had to. That may be nothing, as after a maintenance.
+    fn has_sent_end(&self) -> bool {
+        let last_message = self.theirs.sent_at.max(self.theirs.message.as_ref().map(|message| message.updated_at));
+        let is_after_own = self.own.sent_at <= last_message.map(|at| at.after(SLACK));
+        let mut alerts = self.group.alerts.iter().filter(|alert| !alert.superseded);
+        let is_over = !self.group.open && self.known.closed_at.is_some() && self.theirs.is_done;
+        is_over && is_after_own && alerts.all(|alert| has_ended(self.known, self.group, alert))
+    }
+
+    fn has_same_alerts(&self) -> bool {
+        let firing = self.known.alerts.iter().filter(|(.., lasts)| *lasts).count();
+        let fires_there = |alert: &TrackedAlert| self.known.firing_of(alert).is_some_and(|(_, lasts)| lasts);
+        self.group.open == self.known.closed_at.is_none()
+            && self.group.firing().count() == firing
+            && self.group.firing().all(fires_there)
+    }
+
+    fn shows_the_same(&self) -> bool {
+        self.has_same_alerts() && self.theirs.shows_unknown == self.group.unknown_since().is_some()
+    }
+}

@@ -1,0 +1,105 @@
+//! When a router sends what its partner has not sent.
+
+use std::time::Duration;
+
+use super::report::PartnerTarget;
+use super::told::told;
+use super::view::PartnerView;
+use crate::names::TargetName;
+use crate::plan::{self, Candidate, Next};
+use crate::policy::{ABOUT_PARTNER, Policy, Severity};
+use crate::state::State;
+use crate::time::Timestamp;
+
+/// How long the standby leaves a notification to the primary.
+const WAIT: Duration = Duration::from_secs(30);
+/// The same while it is not clear whether the primary is down, and for a critical alert while it works through a storm.
+const LONG_WAIT: Duration = Duration::from_secs(60);
+/// The same for other notifications in a storm.
+const STORM_WAIT: Duration = Duration::from_secs(10 * 60);
+/// After a router is back, Prometheus and Alertmanager say for a while that it is down.
+const BACK_WAIT: Duration = Duration::from_secs(5 * 60);
+
+/// The notification for `target` at `now`. Without a `view` the partner must be asked first.
+pub(crate) fn next(
+    state: &State,
+    policy: &Policy,
+    (target, now, max_single): (&TargetName, Timestamp, usize),
+    view: Option<&PartnerView>,
+) -> Next {
+    if !policy.is_pair() || !policy.is_shared(target) {
+        return plan::next(state, policy, target, now, max_single);
+    }
+    let Some(view) = view else { return Next::Idle };
+    let theirs = match &view.targets {
+        Some(targets) if !targets.contains_key(target) => return plan::next(state, policy, target, now, max_single),
+        Some(targets) => targets.get(target).copied(),
+        None => None,
+    };
+    let turn = Turn { is_standby: policy.is_standby(), theirs, is_down: state.is_partner_down() };
+    // The reason comes before what follows from it.
+    let is_report = |candidate: &Candidate<'_>| candidate.group.is_about_partner();
+    let only_report = |candidate: &Candidate<'_>| {
+        (is_report(candidate) && candidate.pending.kind.is_new_alert() && candidate.pending.failures == 0)
+            .then_some(now)
+    };
+    if turn.is_down
+        && let report @ Next::Notification(_) = plan::next_of(state, policy, (target, now, max_single), &only_report)
+    {
+        return report;
+    }
+    let mut next = plan::next_of(state, policy, (target, now, max_single), &|candidate| match turn.due_at(candidate) {
+        _ if is_report(candidate) => Some(now),
+        at if at > now => Some(at),
+        at => told(view, policy, target, candidate).is_none().then_some(at),
+    });
+    if let Next::Notification(notification) = &mut next {
+        let mut groups = notification.groups.iter().filter_map(|notified| state.groups.get(&notified.group));
+        let is_shared = groups.any(|group| !group.is_about_partner());
+        notification.possibly_repeated |= notification.edits.is_none() && is_shared && turn.is_in_doubt();
+    }
+    next
+}
+
+struct Turn {
+    is_standby: bool,
+    /// `None` if the partner has not answered.
+    theirs: Option<PartnerTarget>,
+    is_down: bool,
+}
+
+impl Turn {
+    fn due_at(&self, candidate: &Candidate<'_>) -> Timestamp {
+        let pending = &candidate.pending;
+        let is_urgent = pending.severity == Severity::Critical && pending.kind.is_new_alert();
+        let wait = match self.theirs {
+            _ if !self.is_standby => Duration::ZERO,
+            None if self.is_down => Duration::ZERO,
+            None => LONG_WAIT,
+            Some(PartnerTarget { waiting: true, delivered: true, failing: false, .. }) => {
+                if is_urgent {
+                    LONG_WAIT
+                } else {
+                    STORM_WAIT
+                }
+            }
+            Some(_) => WAIT,
+        };
+        let mut names = candidate.group.alerts.iter().map(|alert| alert.labels.get("alertname").unwrap_or_default());
+        let is_refuted = self.theirs.is_some()
+            && pending.kind.is_new_alert()
+            && !candidate.group.alerts.is_empty()
+            && names.all(|name| ABOUT_PARTNER.contains(&name));
+        match if is_refuted { wait + BACK_WAIT } else { wait } {
+            Duration::ZERO => Timestamp::default(),
+            wait => pending.since.after(wait),
+        }
+    }
+
+    /// Whether the partner may send the same.
+    fn is_in_doubt(&self) -> bool {
+        let is_sending =
+            |theirs: PartnerTarget| theirs.in_flight || theirs.delivered || (theirs.failing && theirs.waiting);
+        self.is_standby || self.theirs.is_none_or(is_sending)
+    }
+}

@@ -1,0 +1,326 @@
+//! Two engines that get the same webhooks, and ask each other every two seconds.
+
+use std::collections::BTreeSet;
+
+use gjallarhorn_engine::{
+    Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, TargetName, Timestamp,
+};
+use proptest::prelude::*;
+
+use crate::support::*;
+
+const PRIMARY: usize = 0;
+const STANDBY: usize = 1;
+
+struct Router {
+    world: World,
+    view: PartnerView,
+    runs: bool,
+    /// How its attempts end; `None` if they are delivered.
+    failure: Option<Outcome>,
+    missed: u64,
+    /// The webhooks that Alertmanager repeats until it runs.
+    backlog: Vec<(String, Vec<Alert>)>,
+}
+
+#[derive(Debug)]
+struct Sent {
+    by: usize,
+    target: TargetName,
+    kind: Kind,
+    line: String,
+    rings: bool,
+    is_marked: bool,
+    /// The message that it made or edited.
+    id: String,
+    at: Timestamp,
+}
+
+struct Pair {
+    routers: [Router; 2],
+    is_split: bool,
+    sent: Vec<Sent>,
+}
+
+fn paired(role: PartnerRole, name: &str) -> Policy {
+    let partner = Partner { name: name.to_owned(), role };
+    Policy { inhibit_rules: vec![partner.inhibit_rule()], partner: Some(partner), ..policy() }
+}
+
+impl Pair {
+    fn new() -> Pair {
+        let router = |role, name| {
+            let (world, view) = (World::new(paired(role, name)), PartnerView::default());
+            Router { world, view, runs: true, failure: None, missed: 0, backlog: Vec::new() }
+        };
+        let routers = [router(PartnerRole::Primary, "pi-2"), router(PartnerRole::Standby, "pi-1")];
+        Pair { routers, is_split: false, sent: Vec::new() }
+    }
+
+    fn now(&self) -> Timestamp {
+        self.routers[PRIMARY].world.now
+    }
+
+    fn receive(&mut self, key: &str, alerts: &[Alert]) -> &mut Pair {
+        self.routers.iter_mut().for_each(|router| router.backlog.push((key.to_owned(), alerts.to_vec())));
+        self
+    }
+
+    fn run(&mut self, seconds: u64) -> &mut Pair {
+        for _ in 0..seconds / 2 {
+            for index in [PRIMARY, STANDBY] {
+                self.routers[index].world.wait(2);
+            }
+            for index in [PRIMARY, STANDBY] {
+                if self.routers[index].runs {
+                    self.ask(index);
+                    [discord(), mail()].iter().for_each(|target| self.send(index, target));
+                }
+            }
+        }
+        self
+    }
+
+    /// Time in which nothing happens.
+    fn skip(&mut self, seconds: u64) -> &mut Pair {
+        for router in &mut self.routers {
+            router.world.wait(seconds);
+        }
+        self
+    }
+
+    fn ask(&mut self, index: usize) {
+        let other = &self.routers[1 - index];
+        let report = (other.runs && !self.is_split).then(|| other.world.engine.report(other.world.now, true));
+        let Router { world, view, missed, backlog, .. } = &mut self.routers[index];
+        for (key, alerts) in backlog.drain(..) {
+world.receive(hook(&key, &alerts));
+}
+        *missed = if report.is_some() { 0 } else { *missed + 2 };
+        match report {
+            Some(report) => {
+                view.answered(serde_json::from_str(&serde_json::to_string(&report).unwrap()).unwrap(), world.now)
+            }
+            None => view.missed(),
+        }
+        let name = ["pi-2", "pi-1"][index].to_owned();
+        let verdict = match (*missed, world.engine.is_partner_down()) {
+            (0, true) => Some(Event::PartnerSeen { name }),
+            (45.., false) => Some(Event::PartnerDown { name, reason: "no answer".to_owned() }),
+            _ => None,
+        };
+        let clock = world.engine.wake_at().filter(|at| *at <= world.now).map(|_| Event::Clock);
+        for event in world.engine.learn(view).into_iter().chain(verdict).chain(clock) {
+            world.apply(&serde_json::from_str(&serde_json::to_string(&event).unwrap()).unwrap());
+        }
+    }
+
+    fn send(&mut self, by: usize, target: &TargetName) {
+        let Router { world, view, failure, .. } = &mut self.routers[by];
+        while let Next::Notification(notification) = world.engine.next_beside(target, world.now, false, Some(view)) {
+            world.apply(&Event::Started { notification: notification.clone() });
+            let id = notification.edits.clone().unwrap_or_else(|| format!("m{}", self.sent.len()));
+            let (line, rings, is_marked) =
+                (world.line(&notification), notification.announces(), notification.possibly_repeated);
+            let delivered = Outcome::Delivered { remote_id: notification.can.edit.then(|| id.clone()), link: None };
+            world.answer(&notification, failure.clone().unwrap_or(delivered));
+            if failure.is_none() {
+                let (target, kind, at) = (target.clone(), notification.kind, world.now);
+                self.sent.push(Sent { by, target, kind, line, rings, is_marked, id, at });
+            }
+        }
+    }
+
+    /// Who has sent what about a pool or host.
+    fn told(&self, target: &TargetName, part: &str) -> Vec<(usize, Kind)> {
+        let about = self.sent.iter().filter(|sent| sent.target == *target && sent.line.contains(part));
+        about.map(|sent| (sent.by, sent.kind)).collect()
+    }
+}
+
+#[test]
+fn a_healthy_pair_sends_what_one_router_would() {
+    let (mut pair, tank, usb) = (Pair::new(), critical("tank"), critical("usb"));
+    pair.receive("g", std::slice::from_ref(&tank)).run(120).receive("g", &[tank.clone(), usb.clone()]).run(60).skip(4 * HOUR);
+    pair.receive("g", &[tank.clone(), usb.clone()]).run(120).receive("g", &[over(&tank), over(&usb)]);
+    pair.receive("i", &[info("old")]).receive("late", &[over(&alert("Brief", "warning", "brief", 60))]).run(120).skip(HOUR).run(120);
+    assert!(pair.sent.iter().all(|sent| sent.by == PRIMARY && !sent.is_marked), "{:#?}", pair.sent);
+    let rings: Vec<Kind> =
+        pair.sent.iter().filter(|sent| sent.rings && sent.target == mail()).map(|sent| sent.kind).collect();
+    assert_eq!(rings, [Kind::Firing, Kind::Joined, Kind::Reminder]);
+    let standby = &pair.routers[STANDBY];
+    assert_eq!(standby.world.engine.next(&discord(), standby.world.now), Next::Idle);
+    assert_eq!(standby.world.engine.learn(&standby.view), None);
+}
+
+#[test]
+fn the_standby_sends_what_a_living_primary_cannot_or_was_refused() {
+    let reason = "Discord".to_owned();
+    for failure in [
+        Outcome::Retry { after: None, reason: reason.clone() },
+        Outcome::Refused { reason: reason.clone() },
+        Outcome::Gone { reason },
+    ] {
+        let mut pair = Pair::new();
+        pair.routers[PRIMARY].failure = Some(failure.clone());
+        assert_eq!(pair.receive("g", &[critical("tank")]).run(28).told(&discord(), "tank"), []);
+        pair.run(6).routers[PRIMARY].failure = None;
+        let rings: Vec<_> =
+            pair.run(120).skip(HOUR).run(120).sent.iter().filter(|sent| sent.rings && sent.line.contains("tank")).collect();
+        assert!(
+            rings.len() == 2 && rings.iter().all(|sent| sent.by == STANDBY && sent.is_marked),
+            "{failure:?}: {rings:#?}"
+        );
+    }
+}
+
+#[test]
+fn a_new_firing_rings_although_the_partner_still_has_the_old_one() {
+    for start in [-60, 3000] {
+        let (mut pair, tank) = (Pair::new(), critical("tank"));
+        pair.receive("g", std::slice::from_ref(&tank)).run(60);
+        for alerts in [[over(&tank)], [alert("ZfsPoolDegraded", "critical", "tank", start)]] {
+            pair.routers[PRIMARY].world.receive(hook("g", &alerts));
+            pair.run(120).skip(HOUR);
+        }
+        let expected = [Kind::Firing, Kind::Resolved, Kind::Firing].map(|kind| (PRIMARY, kind));
+        assert_eq!(pair.told(&mail(), "tank"), expected, "{start}");
+    }
+}
+
+#[test]
+fn the_end_of_one_group_does_not_hide_another_with_the_same_labels() {
+    let mut pair = Pair::new();
+    let mut other_route = hook("g", &[critical("usb")]);
+    other_route.group_key = "other".to_owned();
+    pair.routers[PRIMARY].runs = false;
+    pair.routers[PRIMARY].world.receive(other_route);
+    pair.receive("g", &[warning("tank")]).run(120).receive("g", &[over(&warning("tank"))]).run(60);
+    pair.routers[PRIMARY].runs = true;
+    assert_eq!(pair.run(60).told(&mail(), "usb"), [(PRIMARY, Kind::Firing)]);
+}
+
+#[test]
+fn a_router_that_was_away_learns_how_an_episode_has_ended() {
+    let mut pair = Pair::new();
+    pair.routers[PRIMARY].runs = false;
+    pair.routers[PRIMARY].world.receive(hook("g", &[critical("tank")]));
+    pair.receive("g", &[critical("tank")]).run(120).receive("g", &[over(&critical("tank"))]).run(60);
+    pair.routers[PRIMARY].backlog.clear();
+    pair.routers[PRIMARY].runs = true;
+    assert_eq!(pair.run(120).told(&mail(), "tank"), [(STANDBY, Kind::Firing), (STANDBY, Kind::Resolved)]);
+    assert_eq!(pair.routers[PRIMARY].world.engine.firing_groups(), []);
+}
+
+#[test]
+fn both_messages_of_a_partition_are_marked_and_end() {
+    let mut pair = Pair::new();
+    pair.is_split = true;
+    pair.receive("g", &[critical("tank")]).run(120).is_split = false;
+    pair.run(60).receive("g", &[over(&critical("tank"))]).run(120);
+    let about: Vec<&Sent> =
+        pair.sent.iter().filter(|sent| sent.target == discord() && sent.line.contains("tank")).collect();
+    let ids = |kind| about.iter().filter(|sent| sent.kind == kind).map(|sent| &sent.id).collect::<BTreeSet<_>>();
+    assert_eq!((ids(Kind::Firing).len(), ids(Kind::Resolved).len()), (2, 1));
+    assert_eq!(ids(Kind::Edit), ids(Kind::Firing));
+    assert!(about.iter().all(|sent| sent.is_marked || !sent.rings));
+}
+
+#[test]
+fn what_a_person_says_to_one_router_holds_for_the_other_whatever_its_clock() {
+    let mut pair = Pair::new();
+    let ahead = Timestamp(START.0 + 86_400_000);
+    pair.routers[STANDBY].world.set_clock(ahead);
+    let maintenance = |seconds: i64, now: Timestamp| Event::Maintenance {
+        host: "loki".into(),
+        until: Timestamp(now.0 + seconds * 1000),
+    };
+    pair.routers[PRIMARY].world.apply(&maintenance(600, START));
+    let group =
+        pair.receive("g", &[critical("tank")]).run(10).routers[PRIMARY].world.engine.firing_groups()[0].id.clone();
+    pair.routers[PRIMARY].world.apply(&Event::Acknowledged { group });
+    let standby = &mut pair.run(10).routers[STANDBY].world;
+    assert_eq!(standby.engine.maintenance(standby.now).collect::<Vec<_>>(), [("loki", Timestamp(ahead.0 + 600_000))]);
+    assert!(standby.engine.firing_groups()[0].acknowledged);
+    standby.apply(&maintenance(0, standby.now));
+    for router in &pair.run(120).routers {
+        assert_eq!(router.world.engine.maintenance(router.world.now).count(), 0);
+    }
+    assert_eq!(pair.told(&mail(), "loki: maintenance until").len(), 1);
+}
+
+#[test]
+fn the_death_of_the_partner_is_one_message_and_its_removal_no_recovery() {
+    let (mut pair, down) = (Pair::new(), alert("RouterDown", "critical", "router", 300));
+    pair.routers[PRIMARY].runs = false;
+    for _ in 0..3 {
+        pair.run(300).receive("r", std::slice::from_ref(&down)).run(60).skip(4 * HOUR);
+    }
+    assert_eq!(pair.told(&mail(), ""), [(STANDBY, Kind::Firing)]);
+    let world = &mut pair.routers[STANDBY].world;
+    world.engine = Engine::restore(policy(), &world.engine.checkpoint()).unwrap();
+    let end = world.configure().deliver_next(&mail());
+    assert!(end.kind == Kind::Resolved && !world.line(&end).starts_with('✅'), "{}", world.line(&end));
+}
+
+#[test]
+fn an_end_without_evidence_waits_for_the_other_prometheus() {
+    let (mut pair, tank) = (Pair::new(), critical("tank"));
+    let watchdog = |now: Timestamp| {
+        let annotations = labels(&[("evidence", &format!("running {} 1 Watchdog", now.secs()))]);
+        [Alert { labels: labels(&[("alertname", "Watchdog")]), annotations, ..Alert::default() }]
+    };
+    let expired = Alert { ends_at: Some(START), ..over(&tank) };
+    for (alert, minutes) in [(&tank, 2), (&expired, 2), (&tank, 2), (&expired, 4)] {
+        assert_eq!(pair.told(&mail(), "✅"), []);
+        pair.receive("g", std::slice::from_ref(alert));
+        for _ in 0..minutes {
+            pair.receive("w", &watchdog(pair.now())).run(60);
+        }
+    }
+    assert_eq!(pair.told(&mail(), "tank"), [(PRIMARY, Kind::Firing), (PRIMARY, Kind::Resolved)]);
+}
+
+proptest! {
+    #![proptest_config(cases(12))]
+
+    /// Each step has one fault, a new alert in one of three groups, and perhaps the end of a group.
+    #[test]
+    fn no_single_fault_hides_an_alert_or_its_end(steps in prop::collection::vec((0..8_usize, 0..3_usize, 0..6_usize, 2..100_u64), 1..12)) {
+        let (mut pair, mut groups, mut began) = (Pair::new(), [const { Vec::<Alert>::new() }; 3], Vec::new());
+        for (number, (fault, group, ends, seconds)) in steps.into_iter().chain((0..3).map(|ends| (7, 3, ends, 2))).enumerate() {
+            for (index, router) in pair.routers.iter_mut().enumerate() {
+                router.runs = fault != index;
+                router.failure = (fault == 2 + index).then(|| Outcome::Retry { after: None, reason: "503".into() });
+            }
+            pair.is_split = fault == 4;
+            if let Some(alerts) = groups.get_mut(group) {
+                let pool = format!("tank{number:02}");
+                alerts.push(alert("Broken", "critical", &pool, pair.now().secs() - START.secs()));
+                began.push((pool, pair.now()));
+                pair.receive(&group.to_string(), alerts);
+            }
+            pair.run(100 + seconds);
+            if let Some(alerts) = groups.get_mut(ends).filter(|alerts| !alerts.is_empty()) {
+                let ended = |alert| Alert { ends_at: Some(pair.now()), ..over(&alert) };
+                let ended: Vec<Alert> = alerts.drain(..).map(ended).collect();
+                pair.receive(&ends.to_string(), &ended).run(seconds);
+            }
+        }
+        pair.run(120).skip(HOUR).run(120);
+        let on_discord = || pair.sent.iter().filter(|sent| sent.target == discord());
+        for (pool, at) in began {
+            let rings: Vec<&Sent> = on_discord().filter(|sent| sent.rings && sent.line.contains(&pool)).collect();
+            prop_assert!(rings.first().is_some_and(|first| first.at.since(at).as_secs() <= 70), "{pool}: {:#?}", pair.sent);
+            prop_assert!(rings.iter().filter(|sent| !sent.is_marked).count() <= 1, "{rings:#?}");
+        }
+        for first in on_discord().filter(|sent| sent.kind == Kind::Firing) {
+            let last = on_discord().rfind(|sent| sent.id == first.id).unwrap();
+            prop_assert!(last.line.starts_with('✅'), "{last:?} in {:#?}", pair.sent);
+        }
+        for Router { world, view, .. } in &pair.routers {
+            prop_assert_eq!(world.engine.learn(view), None);
+            prop_assert_eq!(world.engine.next(&mail(), world.now), Next::Idle);
+        }
+    }
+}
