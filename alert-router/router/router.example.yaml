@@ -109,6 +109,14 @@ heartbeat:
   allow_http: false # true: http:// also to the internet; in the local network it is always allowed
   extra_root_file: /etc/gjallarhorn/ca.pem
 
+# A second router on another machine: docs/two-routers.md
+partner:
+  url: http://pi-2:19193
+  role: primary # or standby, or witness
+  name: pi-2 # in messages; by default the host of the URL
+  down_after: 45s
+  access: {extra_root_file: /etc/gjallarhorn/ca.pem} # without a token or password here, that of `endpoint` is sent
+
 # The defaults:
 # listen: ["127.0.0.1:19193"]
 # state_dir: /var/lib/gjallarhorn-router

@@ -56,6 +56,8 @@ gjallarhorn_metrics::families! {
     pub JOURNAL_ERRORS = counter "gjallarhorn_router_journal_errors_total" None [reason: JournalError::WORDS];
     /// Heartbeat requests to the configured URL, by result.
     pub HEARTBEATS = counter "gjallarhorn_router_heartbeats_total" None [result: &["ok", "failed", "withheld"]];
+    /// Whether the partner has answered the last question (1) or not (0); absent without a partner.
+    pub PARTNER_UP = gauge "gjallarhorn_router_partner_up" None [];
     /// Deprecated: use `gjallarhorn_router_webhook_duration_seconds`.
     pub ANSWER = histogram "gjallarhorn_router_answer_duration_seconds" Seconds [];
     /// Deprecated: use `gjallarhorn_router_notification_latency_seconds`.

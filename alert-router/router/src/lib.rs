@@ -21,6 +21,7 @@ pub mod ledger;
 pub mod metrics;
 mod names;
 pub mod pages;
+pub mod partner;
 pub mod previews;
 pub mod replay;
 pub mod secrets;

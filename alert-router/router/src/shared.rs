@@ -1,8 +1,10 @@
 //! What the parts of the running router share.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
 
-use gjallarhorn_engine::{Draft, Engine, Next, Notification, SenderStatus, TargetName, TargetStatus};
+use gjallarhorn_engine::{Draft, Engine, Next, Notification, PartnerView, SenderStatus, TargetName, TargetStatus};
 use tokio::sync::watch;
 use tokio::time::Instant;
 
@@ -11,6 +13,10 @@ use crate::clock::Clock;
 use crate::metrics::Metrics;
 use crate::names::is_name;
 use crate::previews::Messages;
+
+/// How old the last question to the partner may be when a notification is sent. A router that was frozen for longer asks first, because
+/// the partner may have taken over.
+const FRESH: Duration = Duration::from_secs(15);
 
 /// Shared by the webhook endpoint, the workers, the pages and the event loop. Only the event loop changes the engine.
 #[derive(Debug)]
@@ -31,6 +37,21 @@ pub struct Shared {
     journal: Mutex<JournalState>,
     /// What the pages show of the configuration.
     site: Mutex<SiteSettings>,
+    /// How often the engine has changed since the start.
+    changes: AtomicU64,
+    /// Locked before the engine.
+    partner: Mutex<PartnerSight>,
+}
+
+/// What is seen of the partner.
+#[derive(Debug, Default)]
+pub struct PartnerSight {
+    /// What it has said.
+    pub view: PartnerView,
+    /// When the last question began whose outcome is known.
+    pub asked_at: Option<Instant>,
+    /// Whether it has answered that question.
+    pub answers: bool,
 }
 
 /// What the pages show of the configuration. A reload can change it.
@@ -60,7 +81,13 @@ impl Shared {
         let (changed, _) = watch::channel(0);
         let (engine, previews, journal) = (Mutex::new(engine), Messages::default(), Mutex::default());
         let arrivals = Arrivals::new(Instant::now());
-        Arc::new(Shared { engine, changed, clock, metrics, previews, arrivals, journal, site: Mutex::default() })
+        let (site, changes, partner) = Default::default();
+        Arc::new(Shared { engine, changed, clock, metrics, previews, arrivals, journal, site, changes, partner })
+    }
+
+    /// What is seen of the partner.
+    pub fn partner(&self) -> MutexGuard<'_, PartnerSight> {
+        self.partner.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// What the pages show of the configuration.
@@ -104,8 +131,9 @@ impl Shared {
     /// What `target` should be sent now; with `combine`, in as few messages as possible.
     #[must_use]
     pub fn next(&self, target: &TargetName, combine: bool) -> Next {
-        let (engine, now) = (self.engine(), self.clock.now());
-        if combine { engine.next_combined(target, now) } else { engine.next(target, now) }
+        let partner = self.partner();
+        let view = partner.asked_at.is_some_and(|at| at.elapsed() < FRESH).then_some(&partner.view);
+        self.engine().next_beside(target, self.clock.now(), combine, view)
     }
 
     /// What a notification says.
@@ -122,7 +150,19 @@ impl Shared {
 
     /// The engine has changed up to event `seq`.
     pub fn announce(&self, seq: u64) {
+        self.changes.fetch_add(1, Ordering::Relaxed);
         self.changed.send_replace(seq);
+    }
+
+    /// A number that rises with every change of the engine.
+    #[must_use]
+    pub fn changes(&self) -> u64 {
+        self.changes.load(Ordering::Relaxed)
+    }
+
+    /// Lets the workers look again, although the engine has not changed.
+    pub fn wake_workers(&self) {
+        self.changed.send_modify(|_| {});
     }
 
     /// Whether the journal can be written.

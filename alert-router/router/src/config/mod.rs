@@ -11,6 +11,7 @@ mod heartbeat;
 mod hours;
 mod inhibit_rules;
 mod matchers;
+mod partner;
 mod routes;
 mod sections;
 
@@ -28,6 +29,7 @@ pub use access::{Access, BasicAuth};
 pub use heartbeat::Heartbeat;
 pub use hours::Hours;
 pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
+pub use partner::{Partner, PartnerRole};
 pub use routes::{Fallback, RouteNode};
 pub use sections::{Config, Endpoint, Reminder, Retention, Sender, TargetFlags, Timing};
 
@@ -43,6 +45,7 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
     listen(config, allow_unauthenticated, &mut wrong);
     names(config, &mut wrong);
     servers(config, &mut wrong);
+    wrong.extend(config.partner.iter().flat_map(|partner| partner.errors(&config.listen)).map(Complaint));
     wrong.extend(config.sections().into_iter().flat_map(|section| section.errors()).map(Complaint));
     let known: BTreeSet<&str> = target_names(config).collect();
     wrong.extend(config.routes.errors("routes", &known).into_iter().map(Complaint));
@@ -139,10 +142,13 @@ fn say(wrong: &mut Vec<Complaint>, words: impl Into<String>) {
 /// A condition that cannot be read.
 pub fn policy(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
     let timing = &config.timing;
+    let partner = config.partner.as_ref().map(Partner::policy);
+    let mut inhibit_rules = inhibit_rules(config.inhibit_rules.as_deref())?;
+    inhibit_rules.extend(partner.iter().map(|partner| partner.inhibit_rule()));
     Ok(Policy {
         targets: targets(config),
         routes: root(config)?,
-        inhibit_rules: inhibit_rules(config.inhibit_rules.as_deref())?,
+        inhibit_rules,
         reminders: Reminders { critical: timing.reminder.critical.get(), warning: timing.reminder.warning.get() },
         quiet_hours: timing.quiet_hours.0,
         late_after: timing.late_after.get(),
@@ -167,6 +173,7 @@ pub fn policy(config: &Config, zone: Zone) -> Result<Policy, MatcherError> {
         action_links: None,
         zone,
         bounds: Bounds::default(),
+        partner,
     })
 }
 

@@ -12,7 +12,7 @@ use serde::Deserialize;
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, Deserializer, MapAccess, Visitor};
 
-use super::{Access, BasicAuth, Heartbeat, Hours, InhibitRule, RouteNode};
+use super::{Access, BasicAuth, Heartbeat, Hours, InhibitRule, Partner, RouteNode};
 use crate::targets::setup::{Kind, Setup};
 use crate::targets::{self, Section};
 
@@ -67,6 +67,8 @@ macro_rules! declare {
             pub retention: Retention,
             /// A request to an external monitoring service while everything works.
             pub heartbeat: Option<Heartbeat>,
+            /// A second router on another machine.
+            pub partner: Option<Partner>,
             /// Whether metrics whose labels have changed are served with those of the first release instead.
             pub old_metric_labels: bool,
         }
@@ -90,6 +92,7 @@ macro_rules! declare {
                     timing: Timing::default(),
                     retention: Retention::default(),
                     heartbeat: None,
+                    partner: None,
                     old_metric_labels: false,
                 }
             }
@@ -147,21 +150,26 @@ impl Config {
         remote.flat_map(|section| section.targets().into_iter().map(move |(name, _)| (name, section)))
     }
 
+    fn servers(&self) -> impl Iterator<Item = &Access> {
+        let partner = self.partner.iter().map(|partner| &partner.access);
+        [&self.prometheus_access, &self.alertmanager_access].into_iter().chain(partner)
+    }
+
     /// Every file with a secret.
     #[must_use]
     pub fn secret_files(&self) -> Vec<&SecretFile> {
         let basic = self.endpoint.basic_auth.iter().map(|basic| &basic.password_file);
         let targets = self.sections().into_iter().flat_map(Section::secret_files);
         let heartbeat = self.heartbeat.iter().map(|heartbeat| &heartbeat.url_file);
-        let servers = self.prometheus_access.secret_files().chain(self.alertmanager_access.secret_files());
+        let servers = self.servers().flat_map(Access::secret_files);
         self.endpoint.bearer_token_files.iter().chain(basic).chain(targets).chain(heartbeat).chain(servers).collect()
     }
 
     /// Every file with an additional root certificate.
     #[must_use]
     pub fn certificate_files(&self) -> Vec<&Path> {
-        let servers = [&self.prometheus_access, &self.alertmanager_access].map(|access| &access.extra_root_file);
-        let others = servers.into_iter().chain(self.heartbeat.iter().map(|heartbeat| &heartbeat.extra_root_file));
+        let servers = self.servers().map(|access| &access.extra_root_file);
+        let others = servers.chain(self.heartbeat.iter().map(|heartbeat| &heartbeat.extra_root_file));
         let targets = self.sections().into_iter().flat_map(Section::certificate_files);
         targets.chain(others.filter_map(Option::as_deref)).collect()
     }
@@ -181,6 +189,7 @@ impl Config {
             ("senders", self.senders != other.senders),
             ("retention", self.retention != other.retention),
             ("heartbeat", self.heartbeat != other.heartbeat),
+            ("partner", self.partner != other.partner),
             ("old_metric_labels", self.old_metric_labels != other.old_metric_labels),
         ];
         changed.into_iter().chain(self.changed_kinds(other)).find_map(|(section, changed)| changed.then_some(section))

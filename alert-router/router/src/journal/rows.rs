@@ -126,6 +126,9 @@ fn kind(event: &Event) -> &'static str {
         Event::Removed { .. } => "removed",
         Event::Acknowledged { .. } => "acknowledged",
         Event::Suppressed { .. } => "suppressed",
+        Event::PartnerSeen { .. } => "partner-seen",
+        Event::PartnerDown { .. } => "partner-down",
+        Event::Learned { .. } => "learned",
         Event::Clock => "clock",
     }
 }

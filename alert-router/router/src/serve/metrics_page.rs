@@ -27,6 +27,8 @@ pub fn page(shared: &Arc<Shared>, health: &Health) -> String {
     journal(shared, &mut page);
     senders(shared, &mut page);
     page.push(&families::UNKNOWN_ALERTS, [], shared.engine().unknown_alerts());
+    let answers = Some(shared.partner()).filter(|partner| partner.asked_at.is_some()).map(|partner| partner.answers);
+    page.push_some(&families::PARTNER_UP, [], answers);
     for (name, status) in targets(shared) {
         target(shared, &mut page, &name, &status);
     }

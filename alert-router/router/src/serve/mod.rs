@@ -40,7 +40,7 @@ use crate::secrets::{Credentials, Secrets};
 use crate::shared::Shared;
 use crate::targets::preview;
 use crate::worker::Workers;
-use crate::{ledger, pages};
+use crate::{ledger, pages, partner};
 use from_ledger::LedgerReader;
 
 /// How long notifications in flight may take to be answered while the router shuts down.
@@ -90,6 +90,8 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     if let Some(alertmanagers) = alertmanagers.clone() {
         compare::start(alertmanagers, endpoint.clone(), &mut others);
     }
+    partner::watch::start(&config, &credentials, &shared, &events, &mut others)?;
+    let for_partner = partner::endpoint::route(&shared, &endpoint.authentication);
     let prometheus = Arc::new(Prometheus::of(&config, &credentials).context("prometheus")?);
     let config = Arc::new(config);
     shared.site().has_users = web_config.as_ref().is_some_and(WebConfig::has_users);
@@ -100,7 +102,7 @@ pub async fn run(prepared: Prepared) -> Result<()> {
         authentication: endpoint.authentication.clone(),
         shared: shared.clone(),
     });
-    let site = read_only_site(&shared, &secrets, config.state_dir.clone(), endpoint);
+    let site = read_only_site(&shared, &secrets, config.state_dir.clone(), endpoint).route(for_partner);
     let site = site.route(pages::wall::route(&shared, &secrets, &prometheus));
     let controls = Arc::new(Controls { access, shared: shared.clone(), events: events.clone(), prometheus });
     let site = with_controls(site, &controls, alertmanagers);

@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::Api;
-use crate::config::{Access, Config};
+use crate::config::{Access, Config, PartnerRole};
 use crate::secrets::Credentials;
 pub(crate) use answer::Alert;
 pub use answer::{Answer, Group, Silence};
@@ -22,6 +22,8 @@ const LIMIT_BYTES: usize = 16 << 20;
 #[derive(Clone, Debug)]
 pub struct Alertmanagers {
     servers: Vec<Api>,
+    /// They are the cluster of two routers. Each gets all alerts, and one may be down for days.
+    one_is_enough: bool,
 }
 
 /// The id of a new silence.
@@ -46,32 +48,40 @@ impl Alertmanagers {
     /// # Errors
     /// A URL or the certificate is invalid.
     pub fn of(config: &Config, credentials: &Credentials) -> Result<Option<Alertmanagers>> {
-        Alertmanagers::with_access(&config.alertmanagers, &config.alertmanager_access, credentials)
+        let one_is_enough = config.partner.as_ref().is_some_and(|partner| partner.role != PartnerRole::Witness);
+        let all = Alertmanagers::with_access(&config.alertmanagers, &config.alertmanager_access, credentials)?;
+        Ok(all.map(|all| Alertmanagers { one_is_enough, ..all }))
     }
 
     fn with_access(urls: &[String], access: &Access, credentials: &Credentials) -> Result<Option<Alertmanagers>> {
         let limits = Settings { body_limit: LIMIT_BYTES, ..Settings::default() };
         let servers = urls.iter().map(|url| Api::new(url, access, credentials, limits.clone()));
         let servers: Vec<Api> = servers.collect::<Result<_, _>>().context("alertmanagers")?;
-        Ok((!servers.is_empty()).then_some(Alertmanagers { servers }))
+        Ok((!servers.is_empty()).then_some(Alertmanagers { servers, one_is_enough: false }))
     }
 
     /// The alerts of all Alertmanagers.
     ///
     /// # Errors
-    /// One does not answer. Each may have alerts that the others lack.
+    /// One does not answer. Each may have alerts that the others lack. With a partner: none answers.
     pub async fn ask(&self) -> Result<Answer> {
-        let mut all = Answer::default();
-        for server in &self.servers {
-            all.groups.extend(get::<Vec<Group>>(server, "/api/v2/alerts/groups").await?);
+        let (mut all, mut answering) = (Answer::default(), Vec::new());
+        for (index, server) in self.servers.iter().enumerate() {
+            let is_last_chance = answering.is_empty() && index + 1 == self.servers.len();
+            match get::<Vec<Group>>(server, "/api/v2/alerts/groups").await {
+                Ok(groups) => all.groups.extend(groups),
+                Err(_) if self.one_is_enough && !is_last_chance => continue,
+                Err(error) => return Err(error),
+            }
+            answering.push(server);
         }
         if all.has_silenced() {
-            for server in &self.servers {
+            for server in &answering {
                 all.silences.extend(get::<Vec<Silence>>(server, "/api/v2/silences").await?);
             }
         }
         if all.hides_muting() {
-            for server in &self.servers {
+            for server in &answering {
                 let status = get::<Value>(server, "/api/v2/status").await?;
                 all.configurations.extend(status["config"]["original"].as_str().map(str::to_owned));
             }

@@ -8,6 +8,7 @@ mod chain;
 mod files;
 mod finding;
 mod missing;
+mod partner;
 mod prometheus;
 mod proof;
 mod routes;
@@ -112,6 +113,7 @@ fn look(
         if let Some(section) = &config.heartbeat {
             tally.say("heartbeat", [heartbeat::check(section, credentials).await.into()]);
         }
+        tally.say("partner", partner::look(config, credentials).await);
         tally.say("machine", has_pools().await.then(|| Finding::warning(BESIDE_ZFS)));
         Chain { config, credentials, options, flags }.follow(tally).await;
         Ok(())
