@@ -152,6 +152,7 @@ step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - t
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
 needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
 step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/)'
+step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
 step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOUBLINGS=8

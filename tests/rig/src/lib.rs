@@ -13,6 +13,7 @@
 //! - [`smtp`]: a real postfix, and a fake mail server for errors that postfix cannot produce.
 //! - [`chain`]: exporter, Prometheus, Alertmanager and router, connected as in production.
 //! - [`debian`]: fresh Debian hosts with systemd, as containers.
+//! - [`pair`]: two machines with Prometheus, Alertmanager and a router each.
 //! - [`guest`]: a virtual machine with a real OpenZFS.
 //! - [`pi`]: an emulated Raspberry Pi with a fake firmware.
 //! - [`dqlite`]: real dqlite clusters, with a network namespace for each node. [`etcd`]: the same for etcd.
@@ -34,6 +35,7 @@ pub mod kubernetes;
 pub mod kubernetes_node;
 pub mod minio;
 pub mod namespaces;
+pub mod pair;
 pub mod peer;
 pub mod pi;
 pub mod place;

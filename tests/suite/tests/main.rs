@@ -37,4 +37,5 @@ mod silenced;
 mod tls;
 mod troubles;
 mod two_alertmanagers;
+mod two_routers;
 mod wiring;

@@ -1,0 +1,208 @@
+//! Two real Prometheus, a real cluster of Alertmanager and two routers, with the intervals that ship. Several such pairs run side by
+//! side, because they mostly wait. This takes half an hour. `GJALLARHORN_SEED` gives other faults.
+
+use anyhow::{Result, anyhow, ensure};
+use gjallarhorn_rig::dice::Dice;
+use gjallarhorn_rig::http;
+use gjallarhorn_rig::pair::{Link, NAMES, Pair, Part};
+use gjallarhorn_rig::wait::{unix_now, until};
+use gjallarhorn_router::ledger::rfc3339;
+use serde_json::json;
+
+use super::story::{Story, TOLD_WITHIN, Tally, report};
+
+const PAIRS: usize = 10;
+const FAULTS_EACH: usize = 5;
+/// Seconds until the end of every alert must have been told. One without evidence waits three minutes.
+const LAST_ENDS: u64 = 330;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Fault {
+    /// Of one program, or of the whole machine.
+    Kill(Option<Part>),
+    Freeze(Option<Part>),
+    /// For so long that the alerts in its Alertmanager expire.
+    FreezeLong,
+    /// The two machines do not reach each other.
+    Partition,
+    /// The machine reaches nothing.
+    Isolation,
+    /// It does not reach the phone.
+    NoInternet,
+    /// The primary has answered 200 and has not delivered; then its machine is killed, or frozen.
+    AfterAnswer {
+        is_killed: bool,
+    },
+}
+
+/// Each kind of fault on either machine, and those of the primary's machine more often, in a seeded order.
+fn deck(dice: &mut Dice) -> Vec<(Fault, usize)> {
+    let parts = || Part::ALL.map(Some).into_iter().chain([None]);
+    let others = [Fault::FreezeLong, Fault::Partition, Fault::Isolation, Fault::NoInternet];
+    let kinds = parts().map(Fault::Kill).chain(parts().map(Fault::Freeze)).chain(others);
+    let mut deck: Vec<(Fault, usize)> = kinds.flat_map(|kind| [(kind, 0), (kind, 1)]).collect();
+    deck.extend([true, true, true, false, false].map(|is_killed| (Fault::AfterAnswer { is_killed }, 0)));
+    while deck.len() < PAIRS * FAULTS_EACH {
+        deck.push(deck[dice.below(29) as usize]);
+    }
+    for index in (1..deck.len()).rev() {
+        deck.swap(index, dice.below(index as u64 + 1) as usize);
+    }
+    deck
+}
+
+impl Fault {
+    fn parts(self) -> Vec<Part> {
+        match self {
+            Fault::Kill(Some(part)) | Fault::Freeze(Some(part)) => vec![part],
+            Fault::Partition | Fault::Isolation | Fault::NoInternet => Vec::new(),
+            _ => Part::ALL.to_vec(),
+        }
+    }
+
+    /// The network of a machine that is off answers nothing.
+    fn links(self) -> &'static [Link] {
+        match self {
+            Fault::Kill(Some(_)) | Fault::Freeze(Some(_)) => &[],
+            Fault::Isolation => &[Link::Partner, Link::Phone, Link::Exporter],
+            Fault::NoInternet => &[Link::Phone],
+            _ => &[Link::Partner],
+        }
+    }
+
+    fn set(self, pair: &mut Pair, machine: usize, is_on: bool) -> Result<()> {
+        self.links().iter().try_for_each(|link| pair.cut(machine, *link, is_on))?;
+        self.parts().into_iter().try_for_each(|part| match self {
+            Fault::Kill(_) | Fault::AfterAnswer { is_killed: true } if is_on => pair.kill(machine, part),
+            Fault::Kill(_) | Fault::AfterAnswer { is_killed: true } => pair.start(machine, part),
+            _ => pair.freeze(machine, part, is_on),
+        })
+    }
+
+    fn hides_router(self) -> bool {
+        self.parts().contains(&Part::Router) || self.links().contains(&Link::Partner)
+    }
+}
+
+/// One fault and the return. The troubles in `open` are repaired meanwhile; returns the new ones.
+fn play(story: &mut Story, dice: &mut Dice, (fault, machine): (Fault, usize), open: Vec<usize>) -> Result<Vec<usize>> {
+    let is_after_answer = matches!(fault, Fault::AfterAnswer { .. });
+    if is_after_answer {
+        story.pair.cut(machine, Link::Phone, true)?;
+    }
+    let is_plain = dice.chance(500);
+    let before = story.break_pool(is_plain, None);
+    if is_after_answer {
+        let (page, pool) = (Pair::url(machine, Part::Router, "/"), Story::pool(before));
+        until("the alert in the primary", TOLD_WITHIN, || {
+            story.pass(1);
+            http::get(&page).ok().filter(|reply| reply.text().contains(&pool))
+        })?;
+        ensure!(story.rings(&pool).is_empty(), "{pool} was delivered before the fault");
+    } else {
+        story.pass(dice.below(45));
+    }
+    let began = story.now();
+    story.note(format!("FAULT {fault:?} on {}", NAMES[machine]));
+    fault.set(&mut story.pair, machine, true)?;
+    if is_after_answer {
+        story.pair.cut(machine, Link::Phone, false)?;
+    }
+    story.pass(dice.below(10));
+    let mut new = vec![before, story.break_pool(!is_plain, None), story.break_pool(is_plain, Some(before))];
+    for number in open {
+        story.pass(dice.below(8));
+        story.repair(number);
+    }
+    let lasts = if fault == Fault::FreezeLong { 280 } else { 135 };
+    story.pass(lasts - story.now().saturating_sub(began).as_secs().min(lasts));
+    let reports = story.rings(&format!("{}: alert router does not answer", NAMES[machine]));
+    let reports = reports.iter().filter(|ring| ring.at > began).count();
+    // The fifth report within an hour is held back as flapping.
+    let is_flapping = story.rings(&format!("{}: alert router does not answer", NAMES[machine])).len() >= 4;
+    if reports != usize::from(fault.hides_router()) && !(is_flapping && reports == 0) {
+        story.tally.mistakes.push(format!("{fault:?} at {began:?}: the partner was reported {reports} times"));
+    }
+    new.push(story.break_pool(dice.chance(500), None));
+    story.pass(dice.below(30));
+    story.note("RETURN".to_owned());
+    fault.set(&mut story.pair, machine, false)?;
+    story.tally.faults += 1;
+    story.pass(30 + dice.below(20));
+    Ok(new)
+}
+
+/// A silence and a maintenance are made on one machine each. Their alerts must never ring.
+fn mute(story: &Story, machine: usize) -> Result<()> {
+    let time = |ahead: u64| rfc3339(i64::try_from((unix_now() + ahead) * 1000).unwrap_or(0));
+    let matcher = json!({"name": "pool", "value": "silenced", "isRegex": false});
+    let silence = json!({"matchers": [matcher], "startsAt": time(0), "endsAt": time(7200), "createdBy": "test", "comment": "test"});
+    let silenced = Pair::post(machine, Part::Alertmanager, "/api/v2/silences", &silence.to_string())?;
+    let maintained = Pair::post(1 - machine, Part::Router, "/v1/maintenance?host=loki&time=2h", "")?;
+    ensure!((silenced.status, maintained.status) == (200, 200), "{}{}", silenced.text(), maintained.text());
+    story.pair.pools.set("thor", "silenced", false, true);
+    story.pair.pools.set("loki", "maintained", false, true);
+    Ok(())
+}
+
+fn with_faults(number: usize, seed: u64, faults: &[(Fault, usize)]) -> Result<Tally> {
+    let (mut story, mut dice) = (Story::begin()?, Dice::new(seed * 1000 + number as u64));
+    mute(&story, number % 2)?;
+    // These stand to the end.
+    story.break_pool(false, None);
+    story.break_pool(true, None);
+    let mut open = Vec::new();
+    for fault in faults {
+        open = play(&mut story, &mut dice, *fault, open)?;
+    }
+    story.pass(45);
+    open.into_iter().for_each(|number| story.repair(number));
+    story.pass(LAST_ENDS);
+    for muted in ["pool silenced", "pool maintained"] {
+        let rings = story.rings(muted);
+        story.tally.mistakes.extend(rings.iter().map(|ring| format!("{muted} rang at {:?}", ring.at)));
+    }
+    Ok(story.judge(&format!("pair {number}")))
+}
+
+/// Half of the alerts begin at once, the others one after the other.
+fn healthy() -> Result<Tally> {
+    let mut story = Story::begin()?;
+    for number in 0..100 {
+        story.break_pool(number % 2 == 0, None);
+        story.pass(if number < 50 { 0 } else { 4 });
+    }
+    story.pass(TOLD_WITHIN.as_secs());
+    (0..100).for_each(|number| story.repair(number));
+    story.pass(LAST_ENDS + 120);
+    let others = story.rings("").iter().filter(|ring| ring.content().contains("alert router")).count();
+    let marked = story.rings("possibly repeated").len();
+    let mut tally = story.judge("healthy");
+    if (tally.alerts, tally.duplicates, marked, others) != (100, 0, 0, 0) {
+        tally
+            .mistakes
+            .push(format!("healthy: {} duplicates, {marked} marked, {others} about a router", tally.duplicates));
+    }
+    Ok(tally)
+}
+
+#[test]
+#[ignore = "needs root, Prometheus and Alertmanager"]
+fn each_alert_rings_once_and_no_fault_hides_one() -> Result<()> {
+    let seed = std::env::var_os("GJALLARHORN_SEED").and_then(|text| text.to_str()?.parse().ok()).unwrap_or(1);
+    let deck = deck(&mut Dice::new(seed));
+    let (healthy, pairs) = std::thread::scope(|scope| {
+        let healthy = scope.spawn(healthy);
+        let start = |(number, faults)| scope.spawn(move || with_faults(number, seed, faults));
+        let pairs: Vec<_> = deck.chunks(FAULTS_EACH).enumerate().map(start).collect();
+        (healthy.join(), pairs.into_iter().map(|pair| pair.join()).collect::<Vec<_>>())
+    });
+    let (healthy, mut all) = (healthy.map_err(|_| anyhow!("a thread has panicked"))??, Tally::default());
+    for pair in pairs {
+        all.add(pair.map_err(|_| anyhow!("a thread has panicked"))??);
+    }
+    report(&format!("seed {seed}\nhealthy: {healthy:#?}\nwith faults: {all:#?}"));
+    assert_eq!([healthy.mistakes, all.mistakes].concat(), [""; 0]);
+    assert_eq!((all.faults, all.unmarked), (PAIRS * FAULTS_EACH, 0));
+    Ok(())
+}
