@@ -22,6 +22,20 @@ pub struct Engine {
     state: State,
 }
 
+/// The state of an engine at one time.
+#[derive(Debug)]
+pub struct Snapshot(State);
+
+impl Snapshot {
+    /// Writes the bytes that [`Engine::checkpoint`] would have returned at that time.
+    ///
+    /// # Errors
+    /// Those of the writer.
+    pub fn write(&self, to: impl std::io::Write) -> std::io::Result<()> {
+        self.0.write(to)
+    }
+}
+
 /// The state of a target, for metrics and pages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TargetStatus {
@@ -278,7 +292,13 @@ impl Engine {
 
     /// Appends the checkpoint to `bytes`. In an alert storm the state has megabytes, which should not be copied.
     pub fn append_checkpoint(&self, bytes: &mut Vec<u8>) {
-        self.state.write(bytes);
+        let _ = self.state.write(bytes);
+    }
+
+    /// The state as it is now, to make its checkpoint on another thread. The time that this takes does not depend on the alerts in
+    /// the groups.
+    pub fn snapshot(&self) -> Snapshot {
+        Snapshot(self.state.snapshot())
     }
 
     /// Restores an engine from a checkpoint. Then replay the events after it, and apply [`Event::Interrupted`] for each attempt that

@@ -107,7 +107,7 @@ pub mod webhook;
 
 pub use apply::format_1::Format1Event;
 pub use decision::{Decision, DecisionKind};
-pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, TargetStatus};
+pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
 pub use event::{Event, Outcome, Suppression};
 pub use learned::Learned;
 pub use names::{AlertKey, AttemptId, DeliveryId, GroupId, TargetName};

@@ -7,6 +7,11 @@ use crate::time::{Timestamp, Zone};
 /// Makes one line of a text: removes characters that hide or reorder text, and replaces line breaks, other control characters and
 /// repeated spaces with one space.
 pub(crate) fn clean(text: &str) -> String {
+    // Most texts have nothing to remove.
+    let is_plain = text.bytes().fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~'));
+    if is_plain && !text.contains("  ") {
+        return text.trim_matches(' ').to_owned();
+    }
     let mut line = String::with_capacity(text.len());
     let mut accents = 0;
     for char in text.chars() {

@@ -18,7 +18,7 @@ impl State {
     /// Rebuilds the index after a restart or a change of the policy.
     pub(crate) fn rebuild_index(&mut self, policy: &Policy) {
         self.index = Index::default();
-        for (id, group) in &self.groups {
+        for (id, group) in self.groups.iter() {
             let unsent = self.unsent_targets(id, group, policy);
             self.index.add(id, group, &unsent);
         }
@@ -104,9 +104,13 @@ impl State {
 
     /// Records that a webhook of this sender arrived and could be parsed.
     pub(super) fn update_sender(&mut self, context: &mut Context<'_>, name: &str) {
-        if self.senders.len() < MAX_SENDERS || self.senders.contains_key(name) {
+        if let Some(sender) = self.senders.get_mut(name) {
+            sender.last_webhook_at = context.at;
+        } else if self.senders.len() < MAX_SENDERS {
             self.senders.entry(name.to_owned()).or_default().last_webhook_at = context.at;
         }
-        self.end_unreadable(context, name);
+        if !self.index.own_alerts.is_empty() {
+            self.end_unreadable(context, name);
+        }
     }
 }

@@ -6,7 +6,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Group, Inhibition, TrackedAlert};
+use super::rules_by_name::RulesByName;
+use super::{Group, Groups, Inhibition, TrackedAlert};
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{InhibitRule, Severity};
 use crate::webhook::Labels;
@@ -19,6 +20,7 @@ pub(crate) struct Inhibitions {
     sources: BTreeMap<Bucket, BTreeSet<(Reverse<Severity>, AlertRef)>>,
     /// The alerts that others can inhibit, but do not.
     free_targets: BTreeMap<Bucket, BTreeSet<AlertRef>>,
+    rules_by_name: RulesByName,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -55,12 +57,12 @@ impl Bucket {
 
 impl Inhibitions {
     /// Finds the alerts of all groups that `rules` concern.
-    pub(crate) fn new(groups: &BTreeMap<GroupId, Group>, rules: &[InhibitRule]) -> Self {
+    pub(crate) fn new(groups: &Groups, rules: &[InhibitRule]) -> Self {
         let mut inhibitions = Self::default();
-        for (id, group) in groups {
+        for (id, group) in groups.iter() {
             inhibitions.add(id, group, rules, 0);
         }
-        for (id, group) in groups {
+        for (id, group) in groups.iter() {
             for alert in group.firing() {
                 let target = alert_ref(id, alert);
                 if let Inhibition::By { source, .. } = &alert.inhibition
@@ -81,12 +83,11 @@ impl Inhibitions {
         if !group.open || (is_own && !group.is_about_partner()) || rules.is_empty() {
             return added;
         }
-        let mut rules_by_name: BTreeMap<&str, Vec<(usize, &InhibitRule)>> = BTreeMap::new();
         for alert in group.firing().filter(|alert| alert.fired_revision > revision) {
             let name = alert.labels.get("alertname").unwrap_or_default();
-            let is_concerned = |rule: &InhibitRule| if is_own { rule.names_source(name) } else { rule.may_concern(name) };
-            let concerned = || rules.iter().enumerate().filter(|(_, rule)| is_concerned(rule)).collect();
-            let mut entry = Entry::new(alert, rules_by_name.entry(name).or_insert_with(concerned));
+            let mut concerned = self.rules_by_name.find(name, rules);
+            concerned.retain(|(_, rule)| !is_own || rule.names_source(name));
+            let mut entry = Entry::new(alert, &concerned);
             entry.target_in.retain(|_| !is_own);
             if !entry.source_in.is_empty() || !entry.target_in.is_empty() {
                 let alert = alert_ref(id, alert);

@@ -8,11 +8,13 @@ pub(crate) mod ended;
 mod firing;
 pub(crate) mod format_1;
 pub(crate) mod group;
+mod groups;
 pub(crate) mod heartbeat;
 pub(crate) mod history;
 mod index;
 mod inhibitions;
 pub(crate) mod partner;
+mod rules_by_name;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
 mod unknown;
@@ -27,6 +29,7 @@ use crate::policy::Policy;
 use crate::time::Timestamp;
 
 pub(crate) use group::Group;
+pub(crate) use groups::Groups;
 pub(crate) use index::Index;
 pub(crate) use inhibitions::Inhibitions;
 pub(crate) use target::{DeliveryState, TargetState};
@@ -40,7 +43,7 @@ pub(crate) struct State {
     /// When the last event arrived.
     #[serde(skip)]
     pub(crate) last_event_at: Timestamp,
-    pub(crate) groups: BTreeMap<GroupId, Group>,
+    pub(crate) groups: Groups,
     /// New ids of known groups, whose group key changed when the sender's routes were edited.
     pub(crate) aliases: BTreeMap<GroupId, GroupId>,
     pub(crate) target_states: BTreeMap<TargetName, TargetState>,
@@ -221,10 +224,24 @@ struct StateOnly {
 }
 
 impl State {
-    /// Appends the whole state as JSON, which a person can read.
-    pub(crate) fn write(&self, to: &mut Vec<u8>) {
-        // This cannot fail: all maps of the state have text keys. If it did, `from_bytes` would refuse the incomplete JSON.
-        let _ = serde_json::to_writer(to, &Checkpoint { version: CHECKPOINT_VERSION, state: self });
+    /// Writes the whole state as JSON, which a person can read. Only the writer can fail: all maps of the state have text keys.
+    pub(crate) fn write(&self, to: impl std::io::Write) -> std::io::Result<()> {
+        Ok(serde_json::to_writer(to, &Checkpoint { version: CHECKPOINT_VERSION, state: self })?)
+    }
+
+    /// A copy of what [`State::write`] writes. No group is copied.
+    pub(crate) fn snapshot(&self) -> Self {
+        Self {
+            groups: self.groups.clone(),
+            aliases: self.aliases.clone(),
+            target_states: self.target_states.clone(),
+            senders: self.senders.clone(),
+            maintenance: self.maintenance.clone(),
+            partner: self.partner.clone(),
+            index: Index::default(),
+            inhibitions: Inhibitions::default(),
+            ..*self
+        }
     }
 
     /// Reads the state of a checkpoint.

@@ -94,8 +94,8 @@ impl Pair {
         let report = (other.runs && !self.is_split).then(|| other.world.engine.report(other.world.now, true));
         let Router { world, view, missed, backlog, .. } = &mut self.routers[index];
         for (key, alerts) in backlog.drain(..) {
-world.receive(hook(&key, &alerts));
-}
+            world.receive(hook(&key, &alerts));
+        }
         *missed = if report.is_some() { 0 } else { *missed + 2 };
         match report {
             Some(report) => {
@@ -141,9 +141,17 @@ world.receive(hook(&key, &alerts));
 #[test]
 fn a_healthy_pair_sends_what_one_router_would() {
     let (mut pair, tank, usb) = (Pair::new(), critical("tank"), critical("usb"));
-    pair.receive("g", std::slice::from_ref(&tank)).run(120).receive("g", &[tank.clone(), usb.clone()]).run(60).skip(4 * HOUR);
+    pair.receive("g", std::slice::from_ref(&tank))
+        .run(120)
+        .receive("g", &[tank.clone(), usb.clone()])
+        .run(60)
+        .skip(4 * HOUR);
     pair.receive("g", &[tank.clone(), usb.clone()]).run(120).receive("g", &[over(&tank), over(&usb)]);
-    pair.receive("i", &[info("old")]).receive("late", &[over(&alert("Brief", "warning", "brief", 60))]).run(120).skip(HOUR).run(120);
+    pair.receive("i", &[info("old")])
+        .receive("late", &[over(&alert("Brief", "warning", "brief", 60))])
+        .run(120)
+        .skip(HOUR)
+        .run(120);
     assert!(pair.sent.iter().all(|sent| sent.by == PRIMARY && !sent.is_marked), "{:#?}", pair.sent);
     let rings: Vec<Kind> =
         pair.sent.iter().filter(|sent| sent.rings && sent.target == mail()).map(|sent| sent.kind).collect();
@@ -165,8 +173,14 @@ fn the_standby_sends_what_a_living_primary_cannot_or_was_refused() {
         pair.routers[PRIMARY].failure = Some(failure.clone());
         assert_eq!(pair.receive("g", &[critical("tank")]).run(28).told(&discord(), "tank"), []);
         pair.run(6).routers[PRIMARY].failure = None;
-        let rings: Vec<_> =
-            pair.run(120).skip(HOUR).run(120).sent.iter().filter(|sent| sent.rings && sent.line.contains("tank")).collect();
+        let rings: Vec<_> = pair
+            .run(120)
+            .skip(HOUR)
+            .run(120)
+            .sent
+            .iter()
+            .filter(|sent| sent.rings && sent.line.contains("tank"))
+            .collect();
         assert!(
             rings.len() == 2 && rings.iter().all(|sent| sent.by == STANDBY && sent.is_marked),
             "{failure:?}: {rings:#?}"

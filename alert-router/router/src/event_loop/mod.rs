@@ -1,12 +1,14 @@
 //! The event loop: one task that processes all events in order, and the only one that changes the engine.
 //!
-//! It numbers the events, has them written to the journal, applies them to the engine and answers whoever waits. Events that
-//! arrive during a commit form the next one (group commit).
+//! It numbers the events, applies them to the engine while the journal's thread writes them, and then answers whoever waits.
+//! Events that arrive during a commit form the next one (group commit). No message can be sent about an event that is not written
+//! yet, because its attempt is a later event.
 //!
 //! If the journal cannot be written, for example because the disk is full, events are applied all the same and their senders
 //! learn that nothing is on the disk. The rows wait in the [`write_backlog`], and the first commit that succeeds contains a
 //! checkpoint of the whole state.
 
+mod checkpoint;
 mod event_sender;
 mod journal_alerts;
 mod timer;
@@ -23,9 +25,10 @@ use tracing::{error, info};
 
 use crate::journal::retention::Keep;
 use crate::journal::rows;
-use crate::journal::writer::{DEADLINE, Note};
+use crate::journal::writer::{Committed, DEADLINE, Note};
 use crate::journal::{Entry, JournalError, Loss, Writer};
 use crate::shared::Shared;
+use checkpoint::BackgroundCheckpoint;
 use timer::Timer;
 use write_backlog::{StartupBuffer, WriteBacklog};
 
@@ -50,12 +53,21 @@ pub struct EventLoop {
     seq: u64,
     backlog: WriteBacklog,
     timer: Timer,
+    checkpoint: BackgroundCheckpoint,
     /// The last commit failed, so the next one contains a checkpoint.
     failing: bool,
     /// The journal could not be read at the start, so its content is not known yet.
     startup_buffer: Option<StartupBuffer>,
     /// The router's own alerts, for the next tick.
     own_alerts: Vec<QueuedEvent>,
+}
+
+/// A commit that has begun.
+struct Commit<F> {
+    began: Instant,
+    entries: Arc<Vec<Entry>>,
+    /// `None` while the journal could not be read.
+    writing: Option<F>,
 }
 
 impl EventLoop {
@@ -70,6 +82,7 @@ impl EventLoop {
             seq,
             backlog: WriteBacklog::default(),
             timer: Timer::new(keep),
+            checkpoint: BackgroundCheckpoint::default(),
             failing: false,
             startup_buffer: None,
             own_alerts: Vec::new(),
@@ -104,6 +117,7 @@ impl EventLoop {
                     None => break,
                 },
                 () = sleep_until(due) => self.tick().await,
+                row = self.checkpoint.finished() => self.write_checkpoint(row).await,
                 () = stop_requested(&mut stop) => break,
             }
         }
@@ -111,7 +125,8 @@ impl EventLoop {
         while let Some(event) = self.queue.recv().await {
             self.batch(event).await;
         }
-        self.checkpoint().await;
+        let entries = self.whole_state(self.shared.clock.now());
+        self.commit(entries).await;
         if let Err(error) = self.writer.close().await {
             info!(%error, "cannot close the journal, the next start replays it");
         }
@@ -163,11 +178,19 @@ impl EventLoop {
             entries.extend(rows::rows(seq, at, &queued.event, queued.raw.as_ref()));
             entries.extend(queued.extra.iter().cloned());
         }
-        let stored = self.commit(entries).await;
+        let commit = self.begin_commit(entries);
+        self.apply(&events, at, clock_change);
+        let stored = self.end_commit(commit).await;
+        self.timer.events(events.len());
+        events.into_iter().for_each(|queued| queued.answer(stored));
+        self.shared.announce(self.seq);
+    }
+
+    fn apply(&mut self, events: &[QueuedEvent], at: Timestamp, clock_change: Option<i64>) {
         let mut engine = self.shared.engine();
         // The clock and the times in the engine change in one step, under the lock.
         clock_change.into_iter().for_each(|by_ms| self.shared.clock.follow(by_ms));
-        for (seq, queued) in (first..).zip(&events) {
+        for (seq, queued) in (self.seq + 1..).zip(events) {
             let rows = rows::apply(&mut engine, seq, at, &queued.event);
             self.startup_buffer.iter_mut().for_each(|buffer| buffer.add(at, &queued.event));
             self.shared.metrics.saw(&queued.event);
@@ -175,10 +198,6 @@ impl EventLoop {
             self.backlog.add(rows);
             self.seq = seq;
         }
-        drop(engine);
-        self.timer.events(events.len());
-        events.into_iter().for_each(|queued| queued.answer(stored));
-        self.shared.announce(self.seq);
     }
 
     /// The rows that have waited long enough; after a failed commit the whole state.
@@ -192,6 +211,7 @@ impl EventLoop {
 
     /// The backlog and a checkpoint.
     fn whole_state(&mut self, at: Timestamp) -> Vec<Entry> {
+        self.checkpoint.cancel();
         let mut entries = self.backlog.take();
         let body = self.shared.engine().checkpoint();
         entries.push(Entry::Checkpoint { seq: self.seq, at_ms: at.0, body });
@@ -221,13 +241,23 @@ impl EventLoop {
     }
 
     async fn commit(&mut self, entries: Vec<Entry>) -> Stored {
-        if self.startup_buffer.is_some() {
-            self.backlog.put_back(entries);
+        let commit = self.begin_commit(entries);
+        self.end_commit(commit).await
+    }
+
+    fn begin_commit(&mut self, entries: Vec<Entry>) -> Commit<impl Future<Output = Committed> + use<>> {
+        let entries = Arc::new(entries);
+        let writing = self.startup_buffer.is_none().then(|| self.writer.begin_commit(entries.clone()));
+        Commit { began: Instant::now(), entries, writing }
+    }
+
+    async fn end_commit(&mut self, commit: Commit<impl Future<Output = Committed>>) -> Stored {
+        let Commit { began, mut entries, writing } = commit;
+        let Some(writing) = writing else {
+            self.backlog.put_back(Arc::unwrap_or_clone(entries));
             return Stored::InMemory;
-        }
-        let began = Instant::now();
-        let mut entries = Arc::new(entries);
-        let mut committed = self.writer.commit(entries.clone()).await;
+        };
+        let mut committed = writing.await;
         if let Err(error @ JournalError::Deleted) = &committed {
             error!(%error, "creating a new journal with the whole state");
             let now = self.shared.clock.now();
@@ -305,8 +335,10 @@ impl EventLoop {
         if !events.is_empty() {
             self.process(events).await;
         }
-        if self.timer.checkpoint_due() {
-            self.checkpoint().await;
+        if self.timer.checkpoint_due() && !self.failing {
+            // The rows that wait are written with it.
+            self.checkpoint.begin(self.seq, self.shared.clock.now(), self.shared.engine().snapshot());
+            self.timer.checkpointed();
         } else {
             self.load_late().await;
             let entries = self.due_rows(self.shared.clock.now());
@@ -324,10 +356,13 @@ impl EventLoop {
         }
     }
 
-    async fn checkpoint(&mut self) {
-        let entries = self.whole_state(self.shared.clock.now());
-        self.commit(entries).await;
-        self.timer.checkpointed();
+    /// Writes a checkpoint that is ready. The events since its snapshot stay in the log, unless one of them could not be written.
+    async fn write_checkpoint(&mut self, row: Option<Entry>) {
+        if let Some(row) = row.filter(|_| !self.failing) {
+            let mut entries = self.backlog.take();
+            entries.push(row);
+            self.commit(entries).await;
+        }
     }
 }
 

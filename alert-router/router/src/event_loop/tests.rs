@@ -36,3 +36,40 @@ async fn a_group_without_a_place_is_refused_and_a_known_one_is_not() {
     drop(events);
     running.await.expect("it ends");
 }
+
+/// The journal is read as after a kill. An older checkpoint in the place of a newer one would lose the events between them.
+#[tokio::test]
+async fn webhooks_that_arrive_while_a_checkpoint_is_made_are_kept() {
+    for is_overtaken in [false, true] {
+        let shared = Shared::new(Engine::new(Policy::default()), Clock::start(0), Metrics::new().expect("it is sound"));
+        let folder = TempDir::new().expect("a folder");
+        let keep = Keep { raw_ms: i64::MAX, ledger_ms: i64::MAX, bytes: u64::MAX };
+        let (mut event_loop, _events) = EventLoop::new(shared.clone(), Writer::start(folder.path()).unwrap(), 0, keep);
+        let webhook = |group: &str| {
+            let raw = bytes::Bytes::from(format!(r#"{{"groupKey":"{group}","alerts":[{{"fingerprint":"{group}"}}]}}"#));
+            let webhook = Box::new(gjallarhorn_engine::parse(&raw, &Default::default()).unwrap());
+            vec![QueuedEvent::with_bytes(
+                Event::Received { source: "am".into(), delivery: DeliveryId::default(), webhook },
+                raw,
+            )]
+        };
+        let configured = shared.engine().configured();
+        event_loop.begin(Vec::new(), vec![configured], Ok(Note::default())).await;
+        event_loop.process(webhook("before")).await;
+        event_loop.checkpoint.begin(event_loop.seq, shared.clock.now(), shared.engine().snapshot());
+        event_loop.process(webhook("meanwhile")).await;
+        event_loop.failing = is_overtaken;
+        event_loop.process(webhook("after")).await;
+        let patience = Duration::from_millis(if is_overtaken { 500 } else { 60_000 });
+        if let Ok(row) = tokio::time::timeout(patience, event_loop.checkpoint.finished()).await {
+            event_loop.write_checkpoint(row).await;
+        }
+        let (stored, _) = event_loop.writer.load(Duration::from_secs(60)).await.unwrap();
+        assert_eq!(stored.checkpoint.as_ref().map(|(seq, _)| *seq), Some(if is_overtaken { 3 } else { 2 }));
+        let replay = crate::replay::Replay::of(Policy::default(), &stored);
+        assert_eq!(
+            (replay.engine.firing_groups().len(), replay.engine.checkpoint()),
+            (3, shared.engine().checkpoint())
+        );
+    }
+}

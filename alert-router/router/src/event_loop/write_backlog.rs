@@ -18,8 +18,9 @@ use crate::replay::Replay;
 
 /// How long a row may wait; `explain` does not show what is younger. Each write costs an SD card about 12 KiB.
 const WAIT: Duration = Duration::from_secs(10);
-/// From this many bytes on the rows do not wait, so that no commit becomes too long.
-const MANY: usize = 128 << 10;
+/// From this many bytes on the rows do not wait, so that no commit becomes too long. With fewer, nearly each row would
+/// write a page of each of the ledger's indexes.
+const MANY: usize = 512 << 10;
 /// The most bytes that are kept.
 const MOST: usize = 4 << 20;
 
@@ -50,7 +51,9 @@ impl WriteBacklog {
 
     /// Adds the rows of a failed commit. Events and checkpoints are left out, because the next checkpoint contains them.
     pub(super) fn put_back(&mut self, mut rows: Vec<Entry>) {
-        rows.retain(|row| !matches!(row, Entry::Event { .. } | Entry::Checkpoint { .. }));
+        rows.retain(|row| {
+            !matches!(row, Entry::Event { .. } | Entry::Checkpoint { .. } | Entry::PackedCheckpoint { .. })
+        });
         let newer = self.take();
         self.add(rows);
         self.add(newer);

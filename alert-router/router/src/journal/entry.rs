@@ -1,6 +1,6 @@
 //! The rows of the journal, one variant for each kind.
 
-use std::io::Write as _;
+use std::io::{self, BufWriter, Write};
 
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
@@ -53,6 +53,15 @@ pub enum Entry {
         /// When it was taken.
         at_ms: i64,
         /// The engine's bytes.
+        body: Vec<u8>,
+    },
+    /// The same, compressed already: see [`Entry::packed_checkpoint`].
+    PackedCheckpoint {
+        /// The last event it contains.
+        seq: u64,
+        /// When it was taken.
+        at_ms: i64,
+        /// The engine's bytes, compressed.
         body: Vec<u8>,
     },
     /// One alert of a webhook.
@@ -166,6 +175,20 @@ pub struct OutcomeRow {
 }
 
 impl Entry {
+    /// A checkpoint of the bytes that `write` writes. They are compressed as they come, and never in memory as a whole.
+    ///
+    /// # Errors
+    /// That of `write`.
+    pub fn packed_checkpoint(
+        seq: u64,
+        at_ms: i64,
+        write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
+    ) -> io::Result<Entry> {
+        let mut to = BufWriter::new(ZlibEncoder::new(Vec::new(), Compression::fast()));
+        write(&mut to)?;
+        Ok(Entry::PackedCheckpoint { seq, at_ms, body: to.into_inner()?.finish()? })
+    }
+
     /// Whether the row belongs to the ledger. Such rows are derived from the events, and a replay writes them again.
     #[must_use]
     pub fn follows_from_the_log(&self) -> bool {
@@ -182,7 +205,10 @@ impl Entry {
     #[must_use]
     pub fn weight(&self) -> usize {
         64 + match self {
-            Entry::Webhook { body, .. } | Entry::Event { body, .. } | Entry::Checkpoint { body, .. } => body.len(),
+            Entry::Webhook { body, .. }
+            | Entry::Event { body, .. }
+            | Entry::Checkpoint { body, .. }
+            | Entry::PackedCheckpoint { body, .. } => body.len(),
             Entry::Decision(row) => row.reason.len(),
             _ => 192,
         }
@@ -203,7 +229,8 @@ impl Entry {
             Entry::Event { seq, at_ms, kind, body } => to
                 .prepare_cached("INSERT OR REPLACE INTO event VALUES(?,?,?,?)")?
                 .execute(params![sql(*seq), at_ms, kind, body])?,
-            Entry::Checkpoint { seq, at_ms, body } => write_checkpoint(to, *seq, *at_ms, body)?,
+            Entry::Checkpoint { seq, at_ms, body } => write_checkpoint(to, *seq, *at_ms, &compressed(body))?,
+            Entry::PackedCheckpoint { seq, at_ms, body } => write_checkpoint(to, *seq, *at_ms, body)?,
             Entry::Alert(row) => write_alert(to, row)?,
             Entry::Started(row) => to
                 .prepare_cached("INSERT OR REPLACE INTO attempt(seq, target, number, what, at_ms) VALUES(?,?,?,?,?)")?
@@ -229,9 +256,8 @@ impl Entry {
     }
 }
 
-/// Writes a checkpoint, compressed and in parts, because SQLite copies each value twice and the state may be megabytes.
+/// Writes a compressed checkpoint in parts, because SQLite copies each value twice and the state may be megabytes.
 fn write_checkpoint(to: &Transaction<'_>, seq: u64, at_ms: i64, body: &[u8]) -> Result<usize, JournalError> {
-    let body = compressed(body);
     to.prepare_cached("DELETE FROM checkpoint")?.execute([])?;
     sign(to)?;
     let mut insert = to.prepare_cached("INSERT INTO checkpoint VALUES(?,?,?,?)")?;

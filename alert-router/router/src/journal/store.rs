@@ -27,6 +27,8 @@ const VITAL: [&str; 3] = ["event", "checkpoint", "bucket"];
 pub struct Store {
     connection: Connection,
     path: PathBuf,
+    /// Whether the last commit has waited for the disk.
+    waits: Option<bool>,
 }
 
 impl Store {
@@ -47,7 +49,7 @@ impl Store {
                 return Err(JournalError::Corrupt);
             }
         }
-        Ok(Store { connection, path })
+        Ok(Store { connection, path, waits: None })
     }
 
     /// Opens the journal; a corrupt one is renamed and a new one begun, because a router must start.
@@ -77,7 +79,7 @@ impl Store {
         if applied(&connection)? == 1 {
             connection.execute_batch(FEWER_PAGES_AS_VIEWS)?;
         }
-        Ok(Store { connection, path })
+        Ok(Store { connection, path, waits: None })
     }
 
     /// Renames the journal, whatever is in it, and begins a new one.
@@ -106,7 +108,10 @@ impl Store {
     /// An error of SQLite; nothing was written then.
     pub fn commit(&mut self, entries: &[Entry]) -> Result<(), JournalError> {
         let wait = !entries.iter().all(Entry::follows_from_the_log);
-        self.connection.pragma_update(None, "synchronous", if wait { "FULL" } else { "NORMAL" })?;
+        if self.waits != Some(wait) {
+            self.connection.pragma_update(None, "synchronous", if wait { "FULL" } else { "NORMAL" })?;
+            self.waits = Some(wait);
+        }
         let transaction = self.connection.transaction()?;
         for entry in entries {
             entry.write(&transaction)?;
@@ -139,7 +144,7 @@ impl Store {
     }
 }
 
-/// The cache is small, because rows are only appended. Pages are small, because most commits change one row in each, and SD
+/// The cache has room for the pages of one commit of the ledger, or they would be written twice. Pages are small, because most commits change one row in each, and SD
 /// cards wear out with the bytes written.
 fn prepare(connection: &Connection) -> Result<(), JournalError> {
     connection.busy_timeout(BUSY)?;
@@ -148,7 +153,7 @@ fn prepare(connection: &Connection) -> Result<(), JournalError> {
     connection.pragma_update(None, "wal_autocheckpoint", LOG_PAGES)?;
     // A log that cannot be trusted any more must not be moved into the journal when it is closed after a failure.
     connection.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
-    connection.pragma_update(None, "cache_size", -1024)?;
+    connection.pragma_update(None, "cache_size", -2048)?;
     connection.pragma_update(None, "journal_size_limit", 16 << 20)?;
     connection.set_prepared_statement_cache_capacity(16);
     Ok(())

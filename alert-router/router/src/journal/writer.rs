@@ -35,6 +35,7 @@ pub struct Note {
 }
 
 type Reply<T> = oneshot::Sender<Result<T, JournalError>>;
+type Awaited<T> = oneshot::Receiver<Result<T, JournalError>>;
 
 enum Job {
     Recall(Reply<(StoredState, Note)>),
@@ -90,7 +91,12 @@ impl Writer {
     /// # Errors
     /// Any [`JournalError`]. After [`JournalError::Blocked`] the rows may still reach the disk, later.
     pub async fn commit(&mut self, entries: Arc<Vec<Entry>>) -> Committed {
-        self.ask(DEADLINE, |reply| Job::Commit(entries, reply)).await
+        self.begin_commit(entries).await
+    }
+
+    /// The same, but the thread begins at once, and the caller can do other work before it waits.
+    pub fn begin_commit(&mut self, entries: Arc<Vec<Entry>>) -> impl Future<Output = Committed> + use<> {
+        answer_within(DEADLINE, self.send(|reply| Job::Commit(entries, reply)))
     }
 
     /// Has the journal copied before it is changed again. Requests fail for as long as the copy does.
@@ -115,16 +121,23 @@ impl Writer {
     }
 
     async fn ask<T>(&mut self, limit: Duration, job: impl FnOnce(Reply<T>) -> Job) -> Result<T, JournalError> {
+        answer_within(limit, self.send(job)).await
+    }
+
+    /// `None` if the thread is blocked.
+    fn send<T>(&mut self, job: impl FnOnce(Reply<T>) -> Job) -> Option<Awaited<T>> {
         if self.busy.swap(true, Ordering::AcqRel) {
-            return Err(JournalError::Blocked);
+            return None;
         }
         let (reply, answer) = oneshot::channel();
         let _ = self.jobs.send(job(reply));
-        match timeout(limit, answer).await {
-            Ok(done) => done.unwrap_or(Err(JournalError::Blocked)),
-            Err(_) => Err(JournalError::Blocked),
-        }
+        Some(answer)
     }
+}
+
+async fn answer_within<T>(limit: Duration, answer: Option<Awaited<T>>) -> Result<T, JournalError> {
+    let done = timeout(limit, answer.ok_or(JournalError::Blocked)?).await;
+    done.ok().and_then(Result::ok).unwrap_or(Err(JournalError::Blocked))
 }
 
 /// The file as the thread sees it: closed after any error, opened again by the next request.
