@@ -31,5 +31,17 @@ python deploy/cluster/check.py "$work" deploy/cluster/README.md
 tests/rig/peers/peer.sh amtool check-config "$work/alertmanager.yml" >/dev/null
 "$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" --values "$work/gjallarhorn-values.yml" >/dev/null
 
+mkdir "$work/two"
+cp "$work"/*.yaml "$work/two"
+for part in gjallarhorn monitoring; do
+  sed -i 's/# two-routers: //' "$work/parts/$part/release.yaml"
+  "$tools/kubectl" kustomize "$work/parts/$part" >"$work/two/$part.yaml"
+done
+python deploy/cluster/check.py "$work/two" deploy/cluster/README.md
+tests/rig/peers/peer.sh amtool check-config "$work/two/alertmanager.yml" >/dev/null
+two=$("$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" --namespace gjallarhorn --values "$work/two/gjallarhorn-values.yml")
+standby=$(grep -o 'http://.*-standby.*:19193' "$work/two/alertmanager.yml")
+[[ $two == *"url: $standby"* ]] || fail "with two routers, Alertmanager does not send to the standby"
+
 rm -r "$work/charts/gjallarhorn/files/rules"
 ! "$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" >/dev/null 2>&1 || fail "the chart can be installed without alert rules"

@@ -39,8 +39,10 @@ check() { # VALUES
     NODE_NAME=odin target/debug/gjallarhorn-exporter check --config "$work/exporter.yaml" --state-dir "$work" --root "$work" >"$work/out" 2>&1 ||
       [ $? = 1 ] || { cat "$work/out"; return 1; }
   done
-  configuration "$manifests" router router.yaml
-  target/debug/gjallarhorn-router check --offline --config "$work/router.yaml" --state-dir "$work" --allow-unauthenticated
+  for component in router router-standby; do
+    configuration "$manifests" "$component" router.yaml
+    target/debug/gjallarhorn-router check --offline --config "$work/router.yaml" --state-dir "$work" --allow-unauthenticated
+  done
 }
 
 for values in "$chart"/ci/*.yaml; do
@@ -58,6 +60,10 @@ router() { helm template "$chart" --show-only templates/router.yaml "$@"; }
 [[ $(router) == "$(router)" ]] || fail "each render differs, so GitOps would restart the router"
 [[ $(router) == *'expect_rules: true'* ]] || fail "a Prometheus that does not select the rules is not reported"
 [[ $(router --set monitoring.enabled=false) != *expect_rules* ]] || fail "rules are expected that the chart does not install"
+[[ $(router; router --set router.standby=null) != *standby* ]] || fail "one router is not the default"
+two=$(router --set router.standby.enabled=true --set router.config.external_url=http://pi.lan)
+[[ $two == *'role: primary'*'role: standby'*podAntiAffinity* && $two != *pi.lan*pi.lan* ]] ||
+  fail "the standby is not on another node, or has the links of the primary"
 quorum=$(helm template "$chart" --show-only templates/quorum.yaml)
 [[ $quorum == *'/host/snap, readOnly: true, mountPropagation: HostToContainer'* ]] || fail "the pod does not see a refreshed snap"
 [[ $quorum == *'name: hidden, mountPath: /host/var/snap/microk8s/common,'* ]] || fail "the pod sees the volumes of other pods"

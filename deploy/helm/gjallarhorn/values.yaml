@@ -88,6 +88,15 @@ router:
   storage:
     size: 1Gi
     className: ""
+  # A second router on another node, which takes over when the first one fails: docs/two-routers.md in the sources. It has the values of
+  # the first, except these and `external_url`.
+  standby:
+    enabled: false
+    # Added to `config`, such as its own `external_url`.
+    config: {}
+    nodePort: 0
+    # By default that of the first router.
+    nodeSelector: {}
   # Do not run the router on the node whose pool it reports on.
   nodeSelector: {}
   tolerations: []

@@ -25,6 +25,7 @@ spec:
       tokenSecret: token
       # The pages of the router, such as http://pi-1:30193/wall.
       nodePort: 30193
+      # two-routers: standby: {enabled: true, nodePort: 30194}
       config:
         # The Watchdog arrives every minute. If it is missing for so long, you are notified that Prometheus or Alertmanager has failed.
         timing: {watchdog_after: 5m}
@@ -32,7 +33,10 @@ spec:
         prometheus: http://prometheus-operated.monitoring:9090
         # For the links "I'm on it" and "Silence 4 h" in a message: the address of a node, or a name with a dot.
         # external_url: http://192.168.1.11:30193
-        alertmanagers: [http://alertmanager-operated.monitoring:9093]
+        alertmanagers:
+          - http://alertmanager-operated.monitoring:9093
+          # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-0.alertmanager-operated.monitoring:9093
+          # two-routers: - http://alertmanager-kube-prometheus-stack-alertmanager-1.alertmanager-operated.monitoring:9093
     # Rules for node_exporter, kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
     monitoring: {rules: {house: [hosts, kubernetes, certificates, gitops, stores, watchers]}}
     # Remove the # when the parts velero and offsite run. Then you are notified if a backup is late.

@@ -22,6 +22,8 @@ spec:
     prometheus:
       prometheusSpec:
         nodeSelector: {monitoring: "true"}
+        # two-routers: replicas: 2
+        # two-routers: podAntiAffinity: hard
         retention: 30d
         retentionSize: 15GB
         storageSpec: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 20Gi}}}}}
@@ -106,6 +108,8 @@ spec:
     alertmanager:
       alertmanagerSpec:
         nodeSelector: {monitoring: "true"}
+        # two-routers: replicas: 2
+        # two-routers: podAntiAffinity: hard
         storage: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 1Gi}}}}}
         # Optional, because the part gjallarhorn brings this Secret later.
         volumes: [{name: token, secret: {secretName: token, optional: true}}]
@@ -126,6 +130,9 @@ spec:
               - url: http://gjallarhorn-router.gjallarhorn:19193/v1/alertmanager
                 send_resolved: true
                 http_config: {authorization: {credentials_file: /etc/alertmanager/secrets/token/token}}
+              # two-routers: - url: http://gjallarhorn-router-standby.gjallarhorn:19193/v1/alertmanager
+              # two-routers:   send_resolved: true
+              # two-routers:   http_config: {authorization: {credentials_file: /etc/alertmanager/secrets/token/token}}
         # Only for the alerts of this chart. The router knows which of Gjallarhorn's alerts explain which others.
         inhibit_rules:
           - source_matchers: ['severity="critical"', 'alertname=~"Kube.*|Node.*"']

@@ -100,3 +100,13 @@ Prometheus selects another one, that is used. The Grafana of MicroK8s' addon rea
 {{- end }}
 {{- toYaml (dict "labels" $labels "namespace" $namespace) }}
 {{- end }}
+
+{{/* The label selector for the pods of a component. That of the router includes its standby. */}}
+{{- define "gjallarhorn.pods" -}}
+{{- if and (eq .component "router") (.root.Values.router.standby).enabled -}}
+matchLabels: {{- omit (include "gjallarhorn.selector" . | fromYaml) "app.kubernetes.io/component" | toYaml | nindent 2 }}
+matchExpressions: [{key: app.kubernetes.io/component, operator: In, values: [router, router-standby]}]
+{{- else -}}
+matchLabels: {{- include "gjallarhorn.selector" . | nindent 2 }}
+{{- end }}
+{{- end }}

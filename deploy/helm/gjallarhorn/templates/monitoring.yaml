@@ -13,7 +13,7 @@ metadata:
   labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $stack.labels | toYaml | nindent 4 }}
 spec:
   selector:
-    matchLabels: {{- include "gjallarhorn.selector" $scope | nindent 6 }}
+    {{- include "gjallarhorn.pods" $scope | nindent 4 }}
   podMetricsEndpoints:
     - port: http
       interval: {{ $monitoring.interval }}

@@ -11,11 +11,12 @@ metadata:
   labels: {{- include "gjallarhorn.labels" $scope | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "gjallarhorn.selector" $scope | nindent 6 }}
+    {{- include "gjallarhorn.pods" $scope | nindent 4 }}
   policyTypes: [Ingress]
   ingress:
     - ports: [{port: {{ $port }}}]
-      {{- if not (index $.Values $component).nodePort }}
+      {{- $values := index $.Values $component }}
+      {{- if not (or $values.nodePort (and ($values.standby).enabled $values.standby.nodePort)) }}
       from:
         - podSelector: {}
         - namespaceSelector:

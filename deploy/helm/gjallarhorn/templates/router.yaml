@@ -1,7 +1,5 @@
 {{- with .Values.router }}
 {{- if .enabled }}
-{{- $scope := dict "root" $ "component" "router" "program" "gjallarhorn-router" "values" . }}
-{{- $name := include "gjallarhorn.name" $scope }}
 {{- $secrets := concat (compact (list $.Values.discordSecret .tokenSecret)) .secrets (compact (list $.Values.web.secret)) | uniq }}
 {{- $defaults := dict "listen" (list ":19193") }}
 {{- with $.Values.discordSecret }}
@@ -34,7 +32,39 @@
 {{- end }}
 {{- end }}
 {{- end }}
-{{- $config := mergeOverwrite $defaults (deepCopy .config) }}
+{{- $standby := default dict .standby }}
+{{- range $component := ternary (list "router" "router-standby") (list "router") (not (empty $standby.enabled)) }}
+{{- $values := $.Values.router }}
+{{- $own := deepCopy $defaults }}
+{{- $config := deepCopy $values.config }}
+{{- if $standby.enabled }}
+{{- $isStandby := ne $component "router" }}
+{{- $other := include "gjallarhorn.name" (dict "root" $ "component" (ternary "router" "router-standby" $isStandby)) }}
+{{- $url := printf "%s://%s.%s:19193" (ternary "http" "https" (empty $.Values.web.secret)) $other $.Release.Namespace }}
+{{- $_ := set $own "partner" (dict "url" $url "name" $other "role" (ternary "standby" "primary" $isStandby)) }}
+{{- with $.Values.web.secret }}
+{{- $_ := set $own.partner "access" (dict "extra_root_file" (printf "/etc/gjallarhorn/secrets/%s/ca.crt" .)) }}
+{{- end }}
+{{- if $isStandby }}
+{{- /* Only the router that has made a link accepts it. */}}
+{{- $config = mergeOverwrite (omit $config "external_url" "partner") (deepCopy (default dict $standby.config)) }}
+{{- $affinity := deepCopy (default dict $values.affinity) }}
+{{- $apart := default dict $affinity.podAntiAffinity }}
+{{- $primary := include "gjallarhorn.selector" (dict "root" $ "component" "router") | fromYaml }}
+{{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" $primary) }}
+{{- $key := "requiredDuringSchedulingIgnoredDuringExecution" }}
+{{- $_ := set $affinity "podAntiAffinity" (set $apart $key (append (default list (index $apart $key)) $term)) }}
+{{- $values = deepCopy $values }}
+{{- $_ := set $values "affinity" $affinity }}
+{{- $_ := set $values "nodePort" $standby.nodePort }}
+{{- $_ := set $values "nodeSelector" (default $values.nodeSelector $standby.nodeSelector) }}
+---
+{{- end }}
+{{- end }}
+{{- $config = mergeOverwrite $own $config }}
+{{- $scope := dict "root" $ "component" $component "program" "gjallarhorn-router" "values" $values }}
+{{- $name := include "gjallarhorn.name" $scope }}
+{{- with $values }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -107,5 +137,7 @@ spec:
         storageClassName: {{ . }}
         {{- end }}
         resources: {requests: {storage: {{ .storage.size }}}}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}
