@@ -1,8 +1,9 @@
 #!/bin/bash
 # deb.sh [ARCHITECTURE...]: pack the static programs in dist/ (amd64 and arm64) as Debian packages, dist/PACKAGE_VERSION_ARCHITECTURE.deb. Needs only dpkg-deb.
-# The same sources give the same bytes: every time in a package is that of the last commit.
+# GJALLARHORN_DIST names another folder. The same sources give the same bytes: every time in a package is that of the last commit.
 # shellcheck source=scripts/release.sh
 . "$(dirname "${BASH_SOURCE[0]}")/release.sh"
+dist=${GJALLARHORN_DIST:-dist}
 maintainer="${DEBFULLNAME:-Gjallarhorn} <${DEBEMAIL:-nobody@gjallarhorn.invalid}>"
 homepage=${GJALLARHORN_HOME:+$'\n'Homepage: $GJALLARHORN_HOME}
 declare -A states=([gjallarhorn-exporter]=gjallarhorn [gjallarhorn-router]=gjallarhorn-router)
@@ -32,7 +33,7 @@ put_gz() { # DESTINATION
 runnable() { # PACKAGE
   local architecture program
   for architecture in "${architectures[@]}"; do
-    program=dist/${targets[$architecture]}/$1
+    program=$dist/${targets[$architecture]}/$1
     if "$program" --version >/dev/null 2>&1; then echo "$program" && return; fi
   done
   cargo build --locked --target-dir target -p gjallarhorn-exporter -p gjallarhorn-router && echo "target/debug/$1"
@@ -45,6 +46,8 @@ generated() { # PACKAGE
   if [ "$1" = gjallarhorn-exporter ]; then
     "$program" rules "$tree/usr/share/$1/rules" >/dev/null
     "$program" dashboards "$tree/usr/share/$1/dashboards" >/dev/null
+  else
+    "$program" alerts schema | install -D -m 644 /dev/stdin "$tree/usr/share/$1/alerts.schema.json"
   fi
   "$program" schema | install -D -m 644 /dev/stdin "$tree/usr/share/$1/${1#gjallarhorn-}.schema.json"
   "$program" man | put_gz "usr/share/man/man1/$1.1.gz"
@@ -93,15 +96,16 @@ CONTROL
 }
 
 pack() { # PACKAGE ARCHITECTURE
-  local file="dist/$1_${version}_$2.deb" unit
+  local file="$dist/$1_${version}_$2.deb" unit
   tree=$(mktemp -d)
   trap 'rm -rf "$tree"' EXIT
-  put 755 "dist/${targets[$2]}/$1" "usr/bin/$1"
+  put 755 "$dist/${targets[$2]}/$1" "usr/bin/$1"
   put 644 "deploy/systemd/$1.service" "usr/lib/systemd/system/$1.service"
   put 644 "deploy/debian/${1#gjallarhorn-}.yaml" "usr/share/$1/${1#gjallarhorn-}.yaml"
   mkdir -p "$tree/etc/gjallarhorn"
   if [ "$1" = gjallarhorn-router ]; then
     put 644 deploy/debian/sysusers.conf "usr/lib/sysusers.d/$1.conf"
+    put 644 deploy/debian/alerts.yaml "usr/share/$1/alerts.yaml"
     put 644 rules/inhibitions.yaml "usr/share/$1/inhibitions.yaml"
   else
     for unit in gjallarhorn-smart.{service,timer}; do put 644 "deploy/systemd/$unit" "usr/lib/systemd/system/$unit"; done

@@ -36,7 +36,7 @@ groups:
         or on (job, instance, pool, dataset) (
           floor(100 * max by (job, instance, pool, dataset) (
             zfs_dataset_quota_used_ratio{dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{kind="refquota"}
-          )) >= 85
+          )) >= 90 - 5
         )
         and on (job, instance, pool, dataset) (
           gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning"}
@@ -151,12 +151,12 @@ groups:
           (label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])), "day", "0", "", "")
           or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)), "day", "1", "", "")
           or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)), "day", "2", "", "")
-          or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)), "day", "3", "", "")) * 30 > on (job, instance, pool) group_left () min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))
+          or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)), "day", "3", "", "")) * (14 + 16) > on (job, instance, pool) group_left () min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))
         ) == 4
         and on (job, instance, pool) zfs_pool_available_bytes
         # Once the alert fires, this keeps it firing.
         or on (job, instance, pool) (
-          ceil(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) / ((min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))) / 4 > 0)) <= 30
+          ceil(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) / ((min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))) / 4 > 0)) <= 14 + 16
           and on (job, instance, pool) zfs_pool_available_bytes
         )
         and on (job, instance, pool) (
@@ -263,7 +263,7 @@ groups:
       severity: warning
     annotations:
       action: 'See what takes up the space: `zfs list -o space,quota,refquota -r {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.dataset }}`. {{ if $labels.persistentvolumeclaim -}} Make the volume larger: `kubectl -n {{ $labels.namespace }} edit pvc {{ $labels.persistentvolumeclaim }}`, `spec.resources.requests.storage`. {{- else -}} Delete something, or raise the limit: `zfs set {{ range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset) }}{{ .Labels.kind }}{{ else }}quota{{ end -}} =SIZE {{ reReplaceAll "^(.* .*)$" "''$1''" $labels.dataset }}`.{{ end }}'
-      description: When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has. {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= 85 / 100)` $labels.instance $labels.dataset) }} Its snapshots hold {{ humanize1024 .Value }}B.{{ end }}
+      description: When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has. {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (90 - 5) / 100)` $labels.instance $labels.dataset) }} Its snapshots hold {{ humanize1024 .Value }}B.{{ end }}
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsQuotaNearlyFull",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsQuotaNearlyFull",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsQuotaNearlyFull/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
         {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]))` }}

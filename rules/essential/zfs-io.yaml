@@ -23,7 +23,7 @@ groups:
         or on (job, instance, pool, vdev) (
           zfs_vdev_slowdown_ratio
           * on (job, instance, pool, vdev) group_left (name, serial)
-          topk by (job, instance, pool, vdev) (1, zfs_disk_info) > 2
+          topk by (job, instance, pool, vdev) (1, zfs_disk_info) > (1 + 3) / 2
         )
         and on (job, instance, pool, vdev) (
           gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning"}
@@ -133,7 +133,7 @@ groups:
       severity: warning
     annotations:
       action: 'Check its cable, and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}} : `{{ .Labels.replace }}`{{ end }}.'
-      description: For an hour, this disk has taken at least 3 times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
+      description: This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsDiskLagging",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsDiskLagging",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsDiskLagging/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
         {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-io"}[3h]))` }}

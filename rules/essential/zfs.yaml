@@ -428,7 +428,7 @@ groups:
             1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
             or zfs_pool_allocated_bytes / zfs_pool_size_bytes
             unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-          )) >= 88
+          )) >= 90 - 2
         )
         and on (job, instance, pool) (
           gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
@@ -478,7 +478,7 @@ groups:
             1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
             or zfs_pool_allocated_bytes / zfs_pool_size_bytes
             unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-          )) >= 94
+          )) >= 95 - 1
         )
         and on (job, instance, pool) (
           gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}

@@ -193,7 +193,7 @@ groups:
           max by (job, instance, chip) (
             node_hwmon_temp_celsius
             >= on (job, instance, chip, sensor) group_left ()
-            min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 8
+            min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3
           )
         )
         and on (job, instance, chip) (

@@ -24,7 +24,7 @@ groups:
           100 * max by (job) (
             minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
             or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
-          ) < 6
+          ) < 5 + 1
         )
         and on (job) (
           gjallarhorn:alert:open{alertname="MinioFull",severity="warning"}

@@ -60,7 +60,7 @@ groups:
         max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75
         # Once the alert fires, this keeps it firing.
         or on (job, instance) (
-          max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 72
+          max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75 - 3
         )
         and on (job, instance) (
           gjallarhorn:alert:open{alertname="PiHot",severity="warning"}
@@ -156,7 +156,7 @@ groups:
         max_over_time(rpi_supply_volts[5m]) < 4.8
         # Once the alert fires, this keeps it firing.
         or on (job, instance) (
-          rpi_supply_volts < 4.85
+          rpi_supply_volts < 4.8 + 0.05
         )
         and on (job, instance) (
           gjallarhorn:alert:open{alertname="PiSupplyLow",severity="warning"}

@@ -28,7 +28,7 @@ tests:
                 Check its cable, and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it:
                 `zpool replace tank 1234 /dev/disk/by-id/NEW`.
               description: >-
-                For an hour, this disk has taken at least 3 times as long as the other disks of its vdev. It slows down the whole
+                This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole
                 pool, and may be about to fail.
               runbook_url: /runbooks/ZfsDiskLagging
       - {alertname: ZfsDiskLagging, eval_time: 92m, exp_alerts: []}

@@ -18,6 +18,14 @@ static DASHBOARDS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../dashboards"
 /// The links of a column with the names of alerts, as a dashboard is shipped.
 const NO_LINKS: &str = r#""value": []"#;
 
+/// The plain rule files: the set (`essential`, `house` or `optional`), the name without its ending, and the text of each.
+pub fn rule_files() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
+    RULES.iter().flat_map(|(folder, set)| {
+        let name = if folder.is_empty() { "essential" } else { *folder };
+        files(set, "yaml").filter_map(move |(path, text)| Some((name, path.file_stem()?.to_str()?, text)))
+    })
+}
+
 /// Where and how the files are written.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Destination {

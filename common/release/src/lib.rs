@@ -2,7 +2,7 @@
 
 mod files;
 
-pub use files::{Destination, dashboards};
+pub use files::{Destination, dashboards, rule_files};
 
 /// The version and the commit: `0.2.0 (79700ba5)`.
 pub const VERSION: &str = env!("GJALLARHORN_VERSION");

@@ -4,14 +4,31 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::Rule;
+use crate::file::Rule;
 use crate::memory::{EVALUATED, LAST_SEEN, LASTED, MEMORY, OBSERVED, OPEN, STATE, VALUE, with_state};
 use crate::source::{Alert, Group};
 use crate::template::{Names, indented};
 
+/// The texts that stand for the numbers and the waiting time of an alert.
+pub(crate) struct Values {
+    pub(crate) numbers: BTreeMap<String, String>,
+    pub(crate) wait_seconds: String,
+    pub(crate) wait_words: String,
+    /// The right side of an `and` for the alerts that fire although they have not lasted that long.
+    pub(crate) fired: Option<String>,
+}
+
+impl Values {
+    /// Those of the source.
+    pub(crate) fn of(alert: &Alert) -> Values {
+        let numbers = alert.numbers.iter().map(|(name, number)| (name.clone(), number.to_string())).collect();
+        Values { numbers, wait_seconds: alert.wait.0.to_string(), wait_words: alert.wait.words(), fired: None }
+    }
+}
+
 /// The recording rule, unless the alert is not remembered, and the alerting rule.
-pub(crate) fn rules(group: &Group, alert: &Alert) -> Result<(Option<Rule>, Rule)> {
-    let mut names = names(group, alert);
+pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Option<Rule>, Rule)> {
+    let mut names = names(group, alert, values);
     let mut rule = Rule { alert: Some(alert.name.clone()), ..Rule::default() };
     rule.labels.insert("severity".to_owned(), alert.labels.severity.clone());
     for (key, text) in &alert.annotations {
@@ -22,11 +39,11 @@ pub(crate) fn rules(group: &Group, alert: &Alert) -> Result<(Option<Rule>, Rule)
         rule.wait = (alert.wait.0 > 0).then(|| format!("{}s", alert.wait.0));
         None
     } else {
-        rule.expr = format!("{}\nand {} >= {}", own(VALUE, alert), own(LASTED, alert), alert.wait.0);
+        rule.expr = format!("{}\nand {} >= {}", own(VALUE, alert), own(LASTED, alert), values.wait_seconds);
         // Prometheus drops a label whose value is empty.
         rule.labels.extend(["alert_group", "alert_id"].map(|name| (name.to_owned(), String::new())));
         rule.annotations.insert("evidence".to_owned(), evidence(group, alert));
-        Some(observation(group, alert, &mut names)?)
+        Some(observation(group, alert, values, &mut names)?)
     };
     for number in alert.numbers.keys() {
         ensure!(names.was_used(number), "the number `{number}` is not used");
@@ -34,14 +51,13 @@ pub(crate) fn rules(group: &Group, alert: &Alert) -> Result<(Option<Rule>, Rule)
     Ok((observation, rule))
 }
 
-fn names(group: &Group, alert: &Alert) -> Names {
+fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
     let built_in = [
-        ("for".to_owned(), alert.wait.words()),
+        ("for".to_owned(), values.wait_words.clone()),
         ("open".to_owned(), own(OPEN, alert)),
         ("last".to_owned(), format!("last_over_time({}[{MEMORY}])", own(VALUE, alert))),
     ];
-    let numbers = alert.numbers.iter().map(|(name, number)| (name.clone(), number.to_string()));
-    Names::new(group.terms.clone().into_iter().chain(numbers).chain(built_in))
+    Names::new(group.terms.clone().into_iter().chain(values.numbers.clone()).chain(built_in))
 }
 
 fn matchers(alert: &Alert) -> String {
@@ -54,14 +70,15 @@ fn own(name: &str, alert: &Alert) -> String {
 }
 
 /// Fault and health are one rule, so that a condition that cannot be evaluated never looks like health.
-fn observation(group: &Group, alert: &Alert, names: &mut Names) -> Result<Rule> {
+fn observation(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Result<Rule> {
     let identity = alert.identity.as_ref().context("`identity` is missing: the labels that tell its alerts apart")?;
     let healthy = alert.healthy.as_ref().context("`healthy` is missing: the data that shows health")?;
     let on = format!("on ({})", identity.join(", "));
     let open = own(OPEN, alert);
-    let firing = match alert.wait.0 {
-        0 => open.clone(),
-        wait => format!("(\n  {open}\n  and last_over_time({}[{MEMORY}]) >= {wait}\n)", own(LASTED, alert)),
+    let fired = values.fired.as_ref().map(|fired| format!("\n  or {open} and {fired}")).unwrap_or_default();
+    let firing = match values.wait_seconds.as_str() {
+        "0" => open.clone(),
+        wait => format!("(\n  {open}\n  and last_over_time({}[{MEMORY}]) >= {wait}{fired}\n)", own(LASTED, alert)),
     };
 
     let mut fault = names.fill(&alert.expr)?;
@@ -91,7 +108,7 @@ fn observation(group: &Group, alert: &Alert, names: &mut Names) -> Result<Rule> 
     }
     let labels = [("alertname", &alert.name), ("severity", &alert.labels.severity), ("alert_group", &group.name)];
     let labels = BTreeMap::from(labels.map(|(name, value)| (name.to_owned(), value.clone())));
-    Ok(Rule { record: Some(OBSERVED), expr, labels, ..Rule::default() })
+    Ok(Rule { record: Some(OBSERVED.to_owned()), expr, labels, ..Rule::default() })
 }
 
 /// Selects the open alerts for which there is this data. It is matched by their identity, unless it begins with its own `on`.

@@ -3,19 +3,24 @@
 //! Prometheus ends an alert when its expression finds nothing, whether the fault is over or its data is missing. So the source of an
 //! alert also says which data shows health, and the generated rules keep the alert firing until that data is there.
 //! `rules/source/README.md` describes the format and the recorded series.
+//!
+//! A user's [`settings`] change the rules with the help of the [`catalogue`]; [`custom`] makes those files.
 
 mod alert;
+pub mod catalogue;
+pub mod custom;
+mod file;
 mod memory;
+pub mod settings;
 mod source;
 mod template;
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
-use serde::Serialize;
 
+use file::{File, Group};
 pub use memory::RECORDED;
 
 /// The folders of the rule files, in `rules` and in `rules/source`.
@@ -29,33 +34,6 @@ const HEADER: &str = "\
 # missing, also over a restart of Prometheus. Their order matters.
 ";
 
-#[derive(Serialize)]
-struct File {
-    groups: Vec<Group>,
-}
-
-#[derive(Serialize)]
-struct Group {
-    name: String,
-    rules: Vec<Rule>,
-}
-
-/// A rule in the format of Prometheus.
-#[derive(Default, Serialize)]
-struct Rule {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    record: Option<&'static str>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    alert: Option<String>,
-    expr: String,
-    #[serde(rename = "for", skip_serializing_if = "Option::is_none")]
-    wait: Option<String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    labels: BTreeMap<String, String>,
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    annotations: BTreeMap<String, String>,
-}
-
 /// The rule file for the text of a source file.
 ///
 /// # Errors
@@ -66,30 +44,34 @@ pub fn compile(source: &str) -> Result<String> {
     Ok(format!("{HEADER}{}", yaml_serde::to_string(&File { groups })?))
 }
 
-/// The path and the text of each rule file in the folder `rules`, for the sources in `rules/source`.
+/// The path and the text of each rule file in the folder `rules`, for the sources in `rules/source`, and of their catalogue.
 ///
 /// # Errors
 /// A source cannot be read, or [`compile`] refuses it.
 #[expect(clippy::disallowed_methods, reason = "reads the files of the checkout")]
 pub fn compile_all(rules: &Path) -> Result<Vec<(PathBuf, String)>> {
-    let mut files = Vec::new();
+    let (mut files, mut catalogue) = (Vec::new(), catalogue::Catalogue::default());
     for set in SETS {
         for entry in fs::read_dir(rules.join("source").join(set))? {
             let source = entry?;
             if source.path().extension().is_some_and(|ending| ending == "yaml") {
-                let text = compile(&fs::read_to_string(source.path())?);
+                let text = fs::read_to_string(source.path())?;
+                let name = source.path().file_stem().unwrap_or_default().display().to_string();
+                let text = catalogue.add(set, &name, &text).and_then(|()| compile(&text));
                 let text = text.with_context(|| format!("rules/source/{set}/{}", source.file_name().display()))?;
                 files.push((rules.join(set).join(source.file_name()), text));
             }
         }
     }
+    files.push((rules.join("catalogue.yaml"), catalogue.text()?));
     Ok(files)
 }
 
 fn group(group: &source::Group) -> Result<Group> {
     let (mut observations, mut alerts) = (Vec::new(), Vec::new());
     for alert in &group.rules {
-        let (observation, rule) = alert::rules(group, alert).with_context(|| alert.name.clone())?;
+        let (observation, rule) =
+            alert::rules(group, alert, &alert::Values::of(alert)).with_context(|| alert.name.clone())?;
         observations.extend(observation);
         alerts.push(rule);
     }

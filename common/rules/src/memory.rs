@@ -3,7 +3,7 @@
 //! All of an alert's state is in series, so it outlasts a restart of Prometheus. Only set operators and `group_left` with a reduced
 //! right side join them: a rule that fails here would affect every alert of its group.
 
-use crate::Rule;
+use crate::file::Rule;
 
 pub(crate) const OBSERVED: &str = "gjallarhorn:alert:observed";
 pub(crate) const OPEN: &str = "gjallarhorn:alert:open";
@@ -25,10 +25,15 @@ const MAX_STEP: u64 = 150;
 /// How long a thing must be missing from a source that works. After a start, a source may list its things late.
 const REMOVED_AFTER: &str = "5m";
 /// The labels that identify an alert in all of these series.
-const KEY: &str = "(alertname, severity, alert_id)";
+pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
 
-fn rule(name: &'static str, group: &str, expr: String) -> Rule {
-    Rule { record: Some(name), expr, labels: [("alert_group".to_owned(), group.to_owned())].into(), ..Rule::default() }
+fn rule(name: &str, group: &str, expr: String) -> Rule {
+    Rule {
+        record: Some(name.to_owned()),
+        expr,
+        labels: [("alert_group".to_owned(), group.to_owned())].into(),
+        ..Rule::default()
+    }
 }
 
 fn of_group(name: &str, group: &str) -> String {

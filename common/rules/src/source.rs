@@ -27,6 +27,8 @@ pub(crate) struct Alert {
     pub(crate) name: String,
     #[serde(default)]
     pub(crate) numbers: BTreeMap<String, f64>,
+    #[serde(default)]
+    pub(crate) settings: Settable,
     #[serde(rename = "for", default)]
     pub(crate) wait: Span,
     /// The fault.
@@ -44,6 +46,20 @@ pub(crate) struct Alert {
     pub(crate) remembered: Option<bool>,
     pub(crate) labels: Labels,
     pub(crate) annotations: BTreeMap<String, String>,
+}
+
+/// What a user may set. Of an alert with two severities, the first rule has it.
+#[derive(Clone, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct Settable {
+    pub(crate) threshold: Option<String>,
+    /// `10 to 100 % full`, by the name of the number.
+    pub(crate) limits: BTreeMap<String, String>,
+    pub(crate) hint: Option<String>,
+    pub(crate) fixed: Option<String>,
+    pub(crate) needed: Option<String>,
+    pub(crate) followed_by: Option<String>,
+    pub(crate) backup_label: Option<String>,
 }
 
 #[derive(Deserialize)]

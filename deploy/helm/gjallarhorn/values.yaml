@@ -121,11 +121,15 @@ monitoring:
   interval: 15s
   rules:
     enabled: true
-    # Files of rules/house to add, for what else runs in the cluster: certificates, disks, gitops, hosts, kubernetes, stores, watchers.
+    # Files of rules/house to add, for what else runs in the cluster: certificates, disks, gitops, hosts, kubernetes, stores, watchers, or all.
     house: []
-    # Files of rules/optional to add: backup, node, pi, quorum.
+    # Files of rules/optional to add: backup, node, pi, quorum, or all.
     optional: []
-    # Names of alerts to leave out.
+    # Your thresholds, waiting times and severities, and the alerts that are off or on. See docs/alert-settings.md. For example:
+    #   ZfsPoolCapacity: {pools: {tank: 95}}
+    #   PiThrottled: {hosts: {pi-3: off}}
+    alerts: {}
+    # Names of alerts whose rules are left out. `off` in `alerts` is better: it also ends the alerts that are open.
     disabled: []
   dashboards:
     enabled: true

@@ -89,6 +89,7 @@ groups:
       - alert: BackupOverdue
         # Seconds since the last good backup. A schedule that is paused in its tool is not late. A host that was asleep or off at the
         # deadline has an hour to catch up.
+        settings: {hint: How old a backup may be is set for its target in the exporter's configuration}
         for: 1h
         expr: |-
           time() - (backup_last_success_timestamp_seconds > 0)
@@ -237,6 +238,7 @@ groups:
         # Less than half of what is usual, in bytes or in files, whichever fell more. An empty one has BackupEmpty. Below 1 % the
         # exporter does not count it as good, so BackupOverdue follows.
         numbers: {percent: 50}
+        settings: {threshold: percent, limits: {percent: 10 to 95 % of the usual size}}
         expr: |-
           floor(100 * (
             ${share_of_files} <= ${share_of_bytes}
@@ -326,6 +328,7 @@ groups:
       - alert: BackupPaused
         # A pause of some days is work on the cluster. The value is the seconds since the deadline.
         numbers: {days: 7}
+        settings: {threshold: days, limits: {days: 1 to 365 days overdue}}
         expr: |-
           time() - backup_deadline_timestamp_seconds > ${days} * 86400
           and on (job, instance, target, item) backup_paused == 1
@@ -421,6 +424,7 @@ groups:
       - alert: BackupUnreadable
         # A disk that is only plugged in for its backups is absent most of the time: once it was read, also before a restart of the
         # exporter, its deadline counts. The label `state` stays as it was at first; the summary has the current one.
+        settings: {backup_label: item}
         for: 1h
         expr: |-
           label_replace(

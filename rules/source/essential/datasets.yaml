@@ -49,14 +49,15 @@ groups:
       is_reported: on (job, instance, pool) zfs_pool_available_bytes
     rules:
       - alert: ZfsQuotaNearlyFull
-        numbers: {percent: 90, clears_below: 85}
+        numbers: {percent: 90, clears_below_by: 5}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % of the quota}}
         for: 15m
         expr: |-
           (${percent_of_quota} >= ${percent})
           * on (job, instance, pool, dataset) group_left (namespace, persistentvolumeclaim) ${claims}
           or on (job, instance, pool, dataset)
           ${percent_of_quota} >= ${percent}
-        while: ${percent_of_quota} >= ${clears_below}
+        while: ${percent_of_quota} >= ${percent} - ${clears_below_by}
         identity: [job, instance, pool, dataset]
         healthy: ${percent_of_quota}
         # The dataset or its quota is gone from a complete listing.
@@ -83,7 +84,7 @@ groups:
             =SIZE ${quoted_dataset}`.{{ end }}
           description: >-
             When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has.
-            {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= ${clears_below} / 100)` $labels.instance $labels.dataset) }}
+            {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (${percent} - ${clears_below_by}) / 100)` $labels.instance $labels.dataset) }}
             Its snapshots hold {{ humanize1024 .Value }}B.{{ end }}
           runbook_url: /runbooks/ZfsQuotaNearlyFull
 
@@ -172,16 +173,17 @@ groups:
       - alert: ZfsPoolFillingUp
         # The pool must have grown on each of four days: one copy, even of two days, is in at most three. The days that are left are
         # counted at the second smallest growth. It goes on at the average, so that one quiet day does not end it.
-        numbers: {days: 14, at_smallest_growth: 30, clears_above: 30}
+        numbers: {days: 14, more_at_smallest_growth: 16, clears_above_by: 16}
+        settings: {threshold: days, limits: {days: 1 to 365 days until it is full}}
         for: 1h
         expr: |-
           ceil(${low_0} / (quantile by (job, instance, pool) (1 / 3, ${growth}) > 0)) <= ${days}
           and count by (job, instance, pool) (
-            (${growth}) * ${at_smallest_growth} > on (job, instance, pool) group_left () ${low_0}
+            (${growth}) * (${days} + ${more_at_smallest_growth}) > on (job, instance, pool) group_left () ${low_0}
           ) == 4
           and ${is_reported}
         while: |-
-          ceil(${low_0} / ((${low_4} - ${low_0}) / 4 > 0)) <= ${clears_above}
+          ceil(${low_0} / ((${low_4} - ${low_0}) / 4 > 0)) <= ${days} + ${clears_above_by}
           and ${is_reported}
         identity: [job, instance, pool]
         healthy: zfs_pool_available_bytes and on (job, instance, pool) ${low_4}

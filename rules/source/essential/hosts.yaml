@@ -5,6 +5,9 @@ groups:
       - alert: HostDiskFull
         # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.
         numbers: {gibibytes: 2, percent_free: 10}
+        settings:
+          limits: {gibibytes: 0.1 to 1000 GiB left, percent_free: 1 to 50 % left}
+          hint: It fires if both are reached
         for: 5m
         expr: |-
           min by (job, instance, device) (

@@ -258,6 +258,7 @@ groups:
         # Some certificates are valid for six days and replaced every few days. Those are only reported if that stops, or if the new one
         # has expired.
         numbers: {days: 7}
+        settings: {threshold: days, limits: {days: 1 to 90 days left}}
         for: 1h
         expr: |-
           ${certificate_days} < ${days}

@@ -104,6 +104,9 @@ groups:
       - alert: PiTooHot
         # A board whose firmware cannot be read has no PiThrottled, so this fires earlier there.
         numbers: {celsius_without_firmware: 80, clears_degrees_below: 3}
+        settings:
+          limits: {celsius_without_firmware: 50 to 100 °C if the firmware cannot be read}
+          hint: It fires at the limit of the firmware. For a temperature of your own, use PiHot
         for: 1m
         expr: |-
           ${temperature}

@@ -5,6 +5,7 @@ groups:
       - alert: PrometheusNotStoring
         # If its disk is full, Prometheus drops every sample, also those about itself and those of recording rules. Rules are still
         # evaluated, but find nothing.
+        settings: {fixed: it reports that no other alert can work}
         for: 5m
         expr: absent(up)
         remembered: false

@@ -81,6 +81,7 @@ groups:
     rules:
       - alert: SeparateCluster
         # Without `instance` it is about several clusters of several nodes.
+        settings: {needed: other alerts learn from it which nodes do not belong to the cluster}
         for: 15m
         expr: |-
           ${alone}
@@ -368,6 +369,7 @@ groups:
       - alert: CertExpiring
         # Two of them last one year. One alert for each file, which names its nodes.
         numbers: {days: 30}
+        settings: {threshold: days, limits: {days: 1 to 365 days left}}
         for: 1h
         expr: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < ${days}
         identity: [cluster, file]
@@ -404,6 +406,7 @@ groups:
         # It answers on the network as if nothing were wrong; only its disk shows it. The value is the number of log entries it
         # is behind, -1 if it cannot write at all.
         numbers: {entries: 1024}
+        settings: {threshold: entries, limits: {entries: 100 to 1000000 entries behind}}
         for: 5m
         clears_after: 30s
         expr: |-

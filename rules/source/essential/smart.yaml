@@ -129,6 +129,7 @@ groups:
       - alert: SmartCableErrors
         # One such error can come from pulling a disk or from a power cut.
         numbers: {errors: 2}
+        settings: {threshold: errors, limits: {errors: 1 to 1000 errors}}
         expr: |-
           (${cable_errors} >= ${errors})
           ${with_place}
@@ -155,6 +156,7 @@ groups:
 
       - alert: SmartDiskWorn
         numbers: {percent: 90}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % worn}}
         expr: |-
           (round(100 * smart_disk_wear_ratio) >= ${percent})
           ${with_place}
@@ -175,6 +177,7 @@ groups:
         # Most hard disks are made for up to 60 °C and most SSDs for 70 °C. An NVMe disk warns at its own limit. The `for` takes three
         # readings.
         numbers: {hard_disk_celsius: 55, celsius: 70, clears_below_by: 3}
+        settings: {limits: {celsius: 30 to 100 °C for any disk, hard_disk_celsius: 30 to 100 °C for a hard disk}}
         for: 25m
         expr: |-
           (
@@ -204,6 +207,7 @@ groups:
         # A monthly scrub wakes a disk after at most 35 days, and a weekly backup uses one that cannot tell whether it is asleep. If the
         # timer itself stops, SourceStale fires.
         numbers: {asleep_days: 36, idle_days: 8}
+        settings: {limits: {asleep_days: 1 to 365 days for a disk that sleeps, idle_days: 1 to 365 days for an idle disk}}
         for: 1h
         expr: |-
           (

@@ -143,6 +143,7 @@ groups:
       - alert: SourceBlocked
         # A kernel call that does not return. Pools that stall do this too; ZfsPoolStalled then inhibits this.
         numbers: {seconds: 60}
+        settings: {threshold: seconds, limits: {seconds: 10 to 3600 seconds without an answer}}
         for: 1m
         expr: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > ${seconds}
         while: gjallarhorn_source_blocked_seconds{role="zfs"} > 0
@@ -194,6 +195,9 @@ groups:
         # for root, /dev/vcio, where /dev/vcio_gencmd can be read. Backups have BackupUnreadable, which names the target,
         # and SmartReadingOld names the disk.
         numbers: {seconds: 300, missed_reads: 3}
+        settings:
+          threshold: seconds
+          limits: {seconds: 60 to 86400 seconds after the missed reads, missed_reads: 1 to 100 missed reads}
         for: 5m
         expr: |-
           max by (job, instance, role, source) (
@@ -319,6 +323,7 @@ groups:
         # Always fires. The router uses it as a heartbeat and raises an alert when it stops. Alertmanager sends nothing when only an
         # annotation changes, and nothing about a silenced alert, so `evidence` lists the alerts that have no data, and those that have
         # ended. There may be hundreds of info alerts: 1e10 is added to a time, and taken away again, to sort them last.
+        settings: {fixed: the router learns from it that alerts arrive}
         expr: vector(1)
         remembered: false
         labels:
@@ -390,6 +395,7 @@ groups:
 
       - alert: RouterOldestUndelivered
         numbers: {seconds: 120}
+        settings: {threshold: seconds, limits: {seconds: 30 to 86400 seconds undelivered}}
         for: 1m
         expr: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > ${seconds}
         identity: [job, instance, target]

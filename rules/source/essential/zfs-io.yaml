@@ -11,12 +11,13 @@ groups:
       - alert: ZfsDiskLagging
         # A disk that wakes up is slow in one window of the exporter. Such windows must not add up to an hour, so the time only counts
         # if the disk was also slow ten minutes earlier.
-        numbers: {times: 3, clears_at: 2}
+        numbers: {times: 3}
+        settings: {threshold: times, limits: {times: 1.5 to 100 times slower}}
         for: 50m
         expr: |-
           ${slowdown} >= ${times}
           and on (job, instance, pool, vdev) zfs_vdev_slowdown_ratio offset 10m >= ${times}
-        while: ${slowdown} > ${clears_at}
+        while: ${slowdown} > (1 + ${times}) / 2
         identity: [job, instance, pool, vdev]
         healthy: ${slowdown} < ${times}
         # The disk has left the pool, or the pool was exported.
@@ -37,6 +38,6 @@ groups:
             {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
             : `{{ .Labels.replace }}`{{ end }}.
           description: >-
-            For an hour, this disk has taken at least ${times} times as long as the other disks of its vdev. It slows down the whole
+            This disk keeps taking at least ${times} times as long as the other disks of its vdev. It slows down the whole
             pool, and may be about to fail.
           runbook_url: /runbooks/ZfsDiskLagging

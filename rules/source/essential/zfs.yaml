@@ -133,6 +133,7 @@ groups:
         # progress has the same state, but its disks are there. The third part is for a pool without a report, because the exporter
         # may not open /dev/zfs or the import hangs: an import takes seconds, seldom minutes.
         numbers: {opening_minutes: 10}
+        settings: {limits: {opening_minutes: 1 to 120 minutes to open a pool}}
         expr: |-
           max by (job, instance, pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}) == 1
           or
@@ -180,6 +181,7 @@ groups:
         # Disks that neither answer nor fail: the pool says ONLINE and counts no error. A healthy transaction group takes
         # seconds to write; a minute, seen for another minute, is not just a slow disk.
         numbers: {seconds: 60}
+        settings: {threshold: seconds, limits: {seconds: 10 to 3600 seconds for a write}}
         for: 1m
         expr: zfs_pool_txg_syncing_seconds > ${seconds}
         identity: [job, instance, pool]
@@ -509,6 +511,7 @@ groups:
         # 35 days: Debian scrubs on the second Sunday of each month, at most 35 days apart. A scrub in progress counts, also while the
         # report is missing for up to an hour.
         numbers: {days: 35}
+        settings: {threshold: days, limits: {days: 1 to 730 days since the last scrub}}
         for: 1h
         expr: |-
           floor((time() - (
@@ -545,10 +548,11 @@ groups:
 
       - alert: ZfsPoolCapacity
         # It clears at a lower number, so that a pool at the threshold fires once.
-        numbers: {percent: 90, clears_below: 88}
+        numbers: {percent: 90, clears_below_by: 2}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % full}, followed_by: ZfsPoolFull}
         for: 15m
         expr: ${percent_full} >= ${percent}
-        while: ${percent_full} >= ${clears_below}
+        while: ${percent_full} >= ${percent} - ${clears_below_by}
         identity: [job, instance, pool]
         healthy: ${percent_full}
         removed: ${pool_removed}
@@ -570,7 +574,8 @@ groups:
         # Critical only if writes fail before the morning, or fail already: what is left, less what 12 hours take at the rate of the
         # last 6. A pool that has been 95 % full for months has ZfsPoolCapacity. Where the exporter cannot read what is available,
         # the reserve of ZFS is reckoned: 1/32 of the pool, at most 128 GiB.
-        numbers: {percent: 95, clears_below: 94, hours: 12}
+        numbers: {percent: 95, clears_below_by: 1, hours: 12}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % full, hours: 1 to 168 hours until it is full}}
         for: 5m
         expr: |-
           ${percent_full} >= ${percent}
@@ -581,7 +586,7 @@ groups:
             zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32, 128 * 2^30)
             - zfs_pool_allocated_bytes - ${hours} * 3600 * deriv(zfs_pool_allocated_bytes[6h])
           ) <= 0.001 * zfs_pool_size_bytes
-        while: ${percent_full} >= ${clears_below}
+        while: ${percent_full} >= ${percent} - ${clears_below_by}
         identity: [job, instance, pool]
         healthy: ${percent_full}
         removed: ${pool_removed}

@@ -8,6 +8,7 @@ groups:
         # A day after the time at which it should have been renewed. That works for certificates of 6 days as well as of 90. The time is 0
         # for a certificate that was never issued.
         numbers: {seconds: 86400}
+        settings: {threshold: seconds, limits: {seconds: 3600 to 2592000 seconds late}}
         for: 1h
         expr: |-
           max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > ${seconds}

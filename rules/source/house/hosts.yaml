@@ -19,6 +19,9 @@ groups:
       - alert: HostDiskFilling
         # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
         numbers: {gibibytes: 20, percent: 90}
+        settings:
+          limits: {gibibytes: 0.1 to 100000 GiB left, percent: 10 to 99 % full}
+          hint: It fires if both are reached
         for: 1h
         expr: |-
           min by (job, instance, device) (
@@ -49,6 +52,7 @@ groups:
       - alert: HostInodesLow
         # Only file systems with a fixed number of inodes.
         numbers: {percent: 5}
+        settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
         for: 30m
         expr: |-
           100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < ${percent}
@@ -71,6 +75,7 @@ groups:
       - alert: HostRebootLoop
         # Counts how often the uptime started again. The boot time itself changes whenever the clock is set.
         numbers: {reboots: 3}
+        settings: {threshold: reboots, limits: {reboots: 2 to 20 reboots in an hour}}
         expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= ${reboots}
         identity: [job, instance]
         healthy: |-
@@ -91,6 +96,7 @@ groups:
 
       - alert: HostMemoryLow
         numbers: {percent: 5}
+        settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
         for: 15m
         expr: ${percent_of_memory} < ${percent}
         identity: [job, instance]
@@ -155,6 +161,7 @@ groups:
       - alert: EccCorrected
         # A single error now and then is normal.
         numbers: {errors: 10}
+        settings: {threshold: errors, limits: {errors: 0 to 100000 errors in a day}}
         clears_after: 1h
         expr: |-
           floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > ${errors}
@@ -178,7 +185,8 @@ groups:
 
       - alert: HostTooHot
         # Against the limit of each sensor, not a fixed number: NVMe disks without a fan run at 70 °C.
-        numbers: {degrees_below: 5, clears_degrees_below: 8}
+        numbers: {degrees_below: 5, clears_below_by: 3}
+        settings: {limits: {degrees_below: 0 to 30 °C below the limit of the sensor}}
         for: 10m
         expr: |-
           max by (job, instance, chip) (
@@ -188,7 +196,7 @@ groups:
         while: |-
           max by (job, instance, chip) (
             node_hwmon_temp_celsius
-            >= ${limit} - ${clears_degrees_below}
+            >= ${limit} - ${degrees_below} - ${clears_below_by}
           )
         identity: [job, instance, chip]
         healthy: node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius

@@ -185,6 +185,7 @@ groups:
         # Volumes that are folders on the node's disk all report the numbers of that disk: one full disk, thirty alerts. HostDiskFull has
         # it. Nothing is written to a read-only volume. The value is in percent.
         numbers: {percent: 5, gibibytes: 10}
+        settings: {limits: {percent: 1 to 50 % left, gibibytes: 0.1 to 10000 GiB left}, hint: It fires if both are reached}
         for: 5m
         expr: |-
           100 * min by (namespace, persistentvolumeclaim) (
@@ -261,6 +262,9 @@ groups:
       - alert: ClusterDnsFailing
         # The value is in percent. Without the second half, three failures in a quiet night would be many.
         numbers: {percent: 10, per_second: 0.2}
+        settings:
+          threshold: percent
+          limits: {percent: 2 to 90 % of the queries, per_second: 0.01 to 1000 failures a second}
         for: 10m
         expr: |-
           ${percent_failed} > ${percent}

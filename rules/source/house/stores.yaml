@@ -10,10 +10,11 @@ groups:
     rules:
       - alert: MinioFull
         # The value is in percent.
-        numbers: {percent: 5, clears_at: 6}
+        numbers: {percent: 5, clears_above_by: 1}
+        settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
         for: 30m
         expr: ${percent_free} < ${percent}
-        while: ${percent_free} < ${clears_at}
+        while: ${percent_free} < ${percent} + ${clears_above_by}
         identity: [job]
         healthy: ${percent_free}
         labels:

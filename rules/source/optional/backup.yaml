@@ -159,6 +159,7 @@ groups:
       - alert: BackupVerifyOverdue
         # Days since the last good one.
         numbers: {days: 35}
+        settings: {threshold: days, limits: {days: 1 to 730 days since the last verification}}
         expr: floor((time() - backup_verified_timestamp_seconds) / 86400) >= ${days}
         identity: [job, instance, target, item]
         healthy: backup_verified_timestamp_seconds

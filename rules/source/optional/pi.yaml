@@ -30,6 +30,7 @@ groups:
       # For boards whose speed matters: the only proof that the CPU does not run at the clock that Linux shows.
       - alert: PiClockBelowRequested
         numbers: {percent: 80}
+        settings: {threshold: percent, limits: {percent: 10 to 99 % of the requested speed}}
         for: 5m
         expr: |-
           floor(
@@ -57,10 +58,11 @@ groups:
 
       # For those who would rather clean a fan than wait for PiThrottled: fires five degrees before the firmware throttles.
       - alert: PiHot
-        numbers: {celsius: 75, clears_at: 72}
+        numbers: {celsius: 75, clears_below_by: 3}
+        settings: {threshold: celsius, limits: {celsius: 40 to 100 °C}}
         for: 10m
         expr: ${temperature} > ${celsius}
-        while: ${temperature} > ${clears_at}
+        while: ${temperature} > ${celsius} - ${clears_below_by}
         identity: [job, instance]
         healthy: ${temperature}
         labels:
@@ -142,10 +144,11 @@ groups:
 
       # For a Pi 5 with disks: an early warning before PiUnderVoltage.
       - alert: PiSupplyLow
-        numbers: {volts: 4.8, clears_at: 4.85}
+        numbers: {volts: 4.8, clears_above_by: 0.05}
+        settings: {threshold: volts, limits: {volts: 4.5 to 5.1 V}}
         for: 10m
         expr: max_over_time(rpi_supply_volts[5m]) < ${volts}
-        while: rpi_supply_volts < ${clears_at}
+        while: rpi_supply_volts < ${volts} + ${clears_above_by}
         identity: [job, instance]
         healthy: rpi_supply_volts
         labels:
@@ -208,6 +211,7 @@ groups:
       # For boards that need the right time before they have a network.
       - alert: PiRtcCellLow
         numbers: {volts: 2.4}
+        settings: {threshold: volts, limits: {volts: 1.5 to 3.2 V}}
         for: 1h
         expr: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < ${volts}
         identity: [job, instance]
@@ -254,6 +258,7 @@ groups:
       - alert: PiSamplerStale
         # The age at the time of the scrape, which may be minutes ago.
         numbers: {seconds: 30}
+        settings: {threshold: seconds, limits: {seconds: 5 to 3600 seconds without a sample}}
         for: 1m
         expr: |-
           max by (job, instance, role, source) (

@@ -44,6 +44,7 @@ groups:
       # For slow disks and busy Pis: each election stops all writes for five to ten seconds.
       - alert: LeaderFlapping
         numbers: {elections: 4}
+        settings: {threshold: elections, limits: {elections: 2 to 100 elections in 15 min}}
         expr: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= ${elections}
         identity: [cluster]
         healthy: |-
@@ -211,6 +212,9 @@ groups:
       # For SD cards and small disks: VoterLagging fires only when the disk is already full.
       - alert: StoreDiskLow
         numbers: {mebibytes: 256, percent: 5}
+        settings:
+          limits: {mebibytes: 16 to 100000 MiB left, percent: 1 to 50 % left}
+          hint: It fires if one of them is reached
         for: 5m
         expr: |-
           quorum_store_free_bytes < ${mebibytes} * 2^20
@@ -298,6 +302,7 @@ groups:
       # For hosts with many databases: dqlite does not start when the kernel has no asynchronous I/O requests left.
       - alert: AioExhausted
         numbers: {percent: 90}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % in use}}
         for: 5m
         expr: floor(100 * host_aio_requests / host_aio_requests_max) >= ${percent}
         identity: [job, instance]
@@ -318,6 +323,7 @@ groups:
       # For slow nodes: when dqlite uses a full core it answers late, and the cluster elects a leader again and again.
       - alert: DqliteCpuHigh
         numbers: {percent: 90}
+        settings: {threshold: percent, limits: {percent: 10 to 100 % of a core}}
         for: 15m
         expr: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= ${percent}
         identity: [job, instance]

@@ -4,6 +4,7 @@
 //! between `make test-system` and `make prove`.
 
 mod actions;
+mod alert_settings;
 mod backup;
 mod bad_input;
 mod chain;

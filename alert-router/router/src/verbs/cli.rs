@@ -18,6 +18,8 @@ Examples:
                                                       mail server accept the login? Sends nothing
   gjallarhorn-router check --prometheus http://127.0.0.1:9090 --alertmanager http://127.0.0.1:9093
                                                       and will every alert get from the exporters to this router?
+  gjallarhorn-router alerts                           all alerts with their thresholds, waiting times and severities
+  sudo gjallarhorn-router alerts apply                use what you have changed in /etc/gjallarhorn/alerts.yaml
   gjallarhorn-router send-test                        one message of each severity to every target: did it ring?
   gjallarhorn-router explain ZfsPoolDegraded          what was received, decided and sent, from the journal
   gjallarhorn-router explain                          what went wrong lately
@@ -31,6 +33,8 @@ Files:
   /etc/gjallarhorn/router.yaml
                          the configuration, or the file named by --config: YAML, every key is optional, an unknown key is
                          refused; without a file the defaults apply, and alerts appear on http://127.0.0.1:19193/preview
+  /etc/gjallarhorn/alerts.yaml
+                         your thresholds, and the alerts that are off or on; its rules are in /var/lib/gjallarhorn-rules
   STATE/journal.db       webhooks, decisions and attempts (STATE is --state-dir, else the file's state_dir, else
                          /var/lib/gjallarhorn-router)
 
@@ -158,6 +162,10 @@ pub enum Verb {
         #[arg(value_name = "TARGET")]
         targets: Vec<String>,
     },
+    /// List all alerts with their thresholds, waiting times and severities, or apply your settings of them
+    ///
+    /// The settings are in /etc/gjallarhorn/alerts.yaml. Exit code 1 if they are not in force, 2 if the file is bad.
+    Alerts(AlertsOptions),
     /// Write the alert rules for Prometheus to a folder
     Rules(Destination),
     /// Write the dashboards for Grafana to a folder
@@ -173,6 +181,39 @@ pub enum Verb {
     /// Print the man page
     #[command(hide = true)]
     Man,
+}
+
+/// Flags of `alerts`.
+#[derive(Clone, Debug, Default, Args)]
+pub struct AlertsOptions {
+    /// What to do instead of listing them.
+    #[command(subcommand)]
+    pub verb: Option<AlertsVerb>,
+    /// File with the alert settings [default: alerts.yaml beside the configuration file, if it exists]
+    #[arg(long, value_name = "FILE", global = true)]
+    pub settings: Option<PathBuf>,
+    /// Prometheus, such as http://127.0.0.1:9090: does it have these rules, and know the hosts, pools and backups that the settings
+    /// name? [default: the configuration's `prometheus`]
+    #[arg(long, value_name = "URL", global = true)]
+    pub prometheus: Option<String>,
+}
+
+/// What `alerts` does instead of listing them.
+#[derive(Clone, Debug, Subcommand)]
+pub enum AlertsVerb {
+    /// Write the rules for the settings, check them with promtool, and reload Prometheus
+    ///
+    /// An invalid file changes nothing.
+    Apply {
+        /// Folder from which Prometheus loads *.yaml; created if it does not exist
+        #[arg(value_name = "FOLDER", default_value = crate::alerts::FOLDER)]
+        folder: PathBuf,
+        /// Replace files of the same names that this command has not written
+        #[arg(long)]
+        force: bool,
+    },
+    /// Print the JSON Schema of the settings, for an editor
+    Schema,
 }
 
 /// Flags of `check`.

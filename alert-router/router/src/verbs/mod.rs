@@ -1,5 +1,6 @@
 //! The command line: what can be asked, and who answers.
 
+mod alerts;
 mod ask;
 pub mod check;
 pub mod cli;
@@ -45,6 +46,7 @@ pub fn run(mut cli: Cli) -> ExitCode {
         Verb::Login => ask::login(&cli.options),
         Verb::Render { fixture, target, source } => render::run(&fixture, target, &source),
         Verb::SendTest { targets } => send_test::run(&cli.options, &targets),
+        Verb::Alerts(flags) => alerts::run(&cli.options, &flags),
         Verb::Rules(to) => report(to.write_rules()),
         Verb::Dashboards(to) => report(to.write_dashboards()),
         Verb::Completions { shell } => completions(shell),

@@ -36,14 +36,9 @@ spec:
 {{- end }}
 {{- $scope := dict "root" . "component" "rules" }}
 {{- if $monitoring.rules.enabled }}
-{{- $files := list }}
-{{- range $path, $_ := .Files.Glob "files/rules/*.yaml" }}{{ $files = append $files $path }}{{ end }}
-{{- if not $files }}
-{{- fail "the chart has no alert rules, because its symbolic links are missing. Copy it with `cp -rL`, or use `helm package`" }}
-{{- end }}
-{{- range $monitoring.rules.house }}{{ $files = append $files (printf "files/house-rules/%s.yaml" .) }}{{ end }}
-{{- range $monitoring.rules.optional }}{{ $files = append $files (printf "files/optional-rules/%s.yaml" .) }}{{ end }}
-{{- range $path := $files }}
+{{- $settings := dict }}
+{{- include "gjallarhorn.alerts" (dict "root" . "into" $settings) }}
+{{- range $path := $settings.paths }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -53,6 +48,7 @@ metadata:
 spec:
   groups:
     {{- range ($.Files.Get $path | fromYaml).groups }}
+    {{- if $settings.changed }}{{ include "gjallarhorn.rules" (dict "group" . "changed" $settings.changed) }}{{ end }}
     {{- $rules := list }}
     {{- range .rules }}{{ if not (has (.alert | default .labels.alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
     {{- if $rules }}

@@ -727,7 +727,7 @@ spec:
               max by (job, instance, chip) (
                 node_hwmon_temp_celsius
                 >= on (job, instance, chip, sensor) group_left ()
-                min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 8
+                min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3
               )
             )
             and on (job, instance, chip) (
@@ -1692,7 +1692,7 @@ spec:
               100 * max by (job) (
                 minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
                 or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
-              ) < 6
+              ) < 5 + 1
             )
             and on (job) (
               gjallarhorn:alert:open{alertname="MinioFull",severity="warning"}

@@ -1648,7 +1648,7 @@ spec:
             or on (job, instance, pool, dataset) (
               floor(100 * max by (job, instance, pool, dataset) (
                 zfs_dataset_quota_used_ratio{dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{kind="refquota"}
-              )) >= 85
+              )) >= 90 - 5
             )
             and on (job, instance, pool, dataset) (
               gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning"}
@@ -1763,12 +1763,12 @@ spec:
               (label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])), "day", "0", "", "")
               or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)), "day", "1", "", "")
               or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)), "day", "2", "", "")
-              or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)), "day", "3", "", "")) * 30 > on (job, instance, pool) group_left () min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))
+              or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)), "day", "3", "", "")) * (14 + 16) > on (job, instance, pool) group_left () min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))
             ) == 4
             and on (job, instance, pool) zfs_pool_available_bytes
             # Once the alert fires, this keeps it firing.
             or on (job, instance, pool) (
-              ceil(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) / ((min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))) / 4 > 0)) <= 30
+              ceil(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) / ((min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))) / 4 > 0)) <= 14 + 16
               and on (job, instance, pool) zfs_pool_available_bytes
             )
             and on (job, instance, pool) (
@@ -1879,8 +1879,8 @@ spec:
           description: When {{ $labels.dataset }} reaches its quota, writes to it fail,
             however much space the pool has. {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}
             > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >=
-            85 / 100)` $labels.instance $labels.dataset) }} Its snapshots hold {{ humanize1024
-            .Value }}B.{{ end }}
+            (90 - 5) / 100)` $labels.instance $labels.dataset) }} Its snapshots hold {{
+            humanize1024 .Value }}B.{{ end }}
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsQuotaNearlyFull",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsQuotaNearlyFull",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsQuotaNearlyFull/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]))` }}
@@ -6644,7 +6644,7 @@ spec:
             or on (job, instance, pool, vdev) (
               zfs_vdev_slowdown_ratio
               * on (job, instance, pool, vdev) group_left (name, serial)
-              topk by (job, instance, pool, vdev) (1, zfs_disk_info) > 2
+              topk by (job, instance, pool, vdev) (1, zfs_disk_info) > (1 + 3) / 2
             )
             and on (job, instance, pool, vdev) (
               gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning"}
@@ -6751,8 +6751,8 @@ spec:
             slow, replace it {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})`
             $labels.job $labels.instance $labels.pool $labels.vdev) -}} : `{{ .Labels.replace
             }}`{{ end }}.'
-          description: For an hour, this disk has taken at least 3 times as long as the
-            other disks of its vdev. It slows down the whole pool, and may be about to fail.
+          description: This disk keeps taking at least 3 times as long as the other disks
+            of its vdev. It slows down the whole pool, and may be about to fail.
           evidence: |-
             {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ZfsDiskLagging",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ZfsDiskLagging",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ZfsDiskLagging/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
             {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs-io"}[3h]))` }}
@@ -7206,7 +7206,7 @@ spec:
                 1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
                 or zfs_pool_allocated_bytes / zfs_pool_size_bytes
                 unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-              )) >= 88
+              )) >= 90 - 2
             )
             and on (job, instance, pool) (
               gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
@@ -7256,7 +7256,7 @@ spec:
                 1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
                 or zfs_pool_allocated_bytes / zfs_pool_size_bytes
                 unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-              )) >= 94
+              )) >= 95 - 1
             )
             and on (job, instance, pool) (
               gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}

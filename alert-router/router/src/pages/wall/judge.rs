@@ -6,9 +6,11 @@
 use std::collections::BTreeMap;
 
 use gjallarhorn_engine::{Labels, Severity, Timestamp};
+use gjallarhorn_rules::custom::DEFAULT_SEVERITY;
 
 use super::numbers::KNOWN_FOR;
 use super::tile::{Kind, Places, State, Tile};
+use crate::alerts::LABEL;
 use crate::api::prometheus::Series;
 use crate::pages::runbooks;
 
@@ -17,7 +19,7 @@ use crate::pages::runbooks;
 pub(super) const QUERY: &str = "ALERTS{alertname!=\"BackupMissing\"} \
     or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"}";
 /// The labels that only some of the three have.
-const BOOKKEEPING: [&str; 5] = ["__name__", "alertstate", "alert_state", "alert_id", "alert_group"];
+const BOOKKEEPING: [&str; 6] = ["__name__", "alertstate", "alert_state", "alert_id", "alert_group", LABEL.0];
 
 /// What the three say about one alert.
 #[derive(Debug, Default)]
@@ -25,13 +27,16 @@ struct Fault {
     fires: bool,
     is_pending: bool,
     has_no_data: bool,
+    /// The severity with which it fires, if a setting has changed that.
+    severity: Option<String>,
     /// When it was last seen, and when Prometheus was asked, in seconds.
     last_seen: Option<(f64, f64)>,
 }
 
 /// Colours the tiles by the response to [`QUERY`].
 pub(super) fn judge(tiles: &mut Places, response: &[Series]) {
-    for (labels, fault) in faults(response) {
+    for (mut labels, fault) in faults(response) {
+        labels.extend(fault.severity.clone().map(|severity| ("severity".to_owned(), severity)));
         let state = match Severity::of(&labels) {
             Severity::Info => continue,
             _ if fault.has_no_data => State::Unknown,
@@ -57,7 +62,11 @@ fn faults(response: &[Series]) -> BTreeMap<Labels, Fault> {
     for Series { metric, value: (now, value) } in response {
         let mut labels = metric.clone();
         labels.retain(|name, _| !BOOKKEEPING.contains(&name.as_str()));
+        // The recorded series have the shipped severity.
+        let severity =
+            labels.remove(DEFAULT_SEVERITY).and_then(|shipped| labels.insert("severity".to_owned(), shipped));
         let fault = faults.entry(labels).or_default();
+        fault.severity = severity.or(fault.severity.take());
         match metric.get("alertstate").or(metric.get("alert_state")).map(String::as_str) {
             Some("firing") => fault.fires = true,
             Some("pending" | "fault") => fault.is_pending = true,
@@ -81,4 +90,20 @@ fn tile_of<'a>(tiles: &'a mut Places, labels: &Labels, fault: &Fault) -> Option<
     }
     let key = place(Kind::Alert).filter(|(_, (name, _))| fault.fires && runbooks::path(name).is_some())?;
     Some(tiles.entry(key.clone()).or_insert_with(|| Tile::empty(key)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_alert_with_a_severity_of_the_user_is_one_fault() {
+        let series = |labels: &[(&str, &str)]| Series {
+            metric: labels.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect(),
+            value: (0.0, "1".to_owned()),
+        };
+        let fires = series(&[("alertstate", "firing"), ("severity", "info"), (DEFAULT_SEVERITY, "warning"), LABEL]);
+        let faults = faults(&[fires, series(&[("alert_state", "fault"), ("severity", "warning")])]);
+        assert_eq!(Vec::from_iter(faults.values().map(|fault| fault.severity.as_deref())), [Some("info")]);
+    }
 }

@@ -3,6 +3,7 @@
 //! With the URLs of Prometheus and Alertmanager, [`chain`] follows an alert from its rule to the running router. What these servers
 //! answer is not trusted: it is limited, and cleaned before it is shown. What cannot be seen is called "not checked".
 
+mod alert_settings;
 mod alertmanager;
 mod chain;
 mod files;
@@ -103,6 +104,7 @@ fn look(
     if config.remote_targets().next().is_none() {
         tally.say("targets", [Finding::good("none, so alerts appear on the router's page /preview only")]);
     }
+    tally.say("alert settings", alert_settings::look(config, file, flags));
     if flags.offline {
         return Ok(());
     }

@@ -1,0 +1,64 @@
+//! `alerts` lists the alerts with their values, and `alerts apply` puts the settings into force.
+
+use std::path::Path;
+use std::process::ExitCode;
+
+use anyhow::Result;
+use gjallarhorn_service::runtime;
+
+use super::cli::{AlertsOptions, AlertsVerb, Options};
+use super::{FAILED, WRONG, complain, print, read, report, serve};
+use crate::alerts::remark::{Remark, Verdict};
+use crate::alerts::{self, Source, folder, list, prometheus, reload, review};
+use crate::config::Config;
+
+/// Does what was asked.
+pub(super) fn run(options: &Options, flags: &AlertsOptions) -> ExitCode {
+    if matches!(flags.verb, Some(AlertsVerb::Schema)) {
+        return report(alerts::schema());
+    }
+    let found = match &flags.settings {
+        Some(file) => Source::read(file),
+        None => Source::find(&alerts::beside(options.config.as_deref())),
+    };
+    let Ok(source) = found.map_err(|error| complain(error.as_ref())) else { return WRONG.into() };
+    let Some(config) = read(&serve::source(options)) else { return WRONG.into() };
+    let url = flags.prometheus.as_ref().or(config.prometheus.as_ref());
+    let remarks = runtime::block_on(async {
+        match &flags.verb {
+            Some(AlertsVerb::Apply { folder, force }) => apply(&source, folder, *force, url, &config).await,
+            _ => {
+                print(&list::table(&source)?);
+                review::all(&source, url, &config).await
+            }
+        }
+    });
+    let Ok(remarks) = remarks.map_err(|error| complain(error.as_ref())) else { return FAILED.into() };
+    for Remark { verdict, text } in &remarks {
+        let head = match verdict {
+            Verdict::InForce => "in force",
+            Verdict::Doubtful => "warning",
+            Verdict::NotChecked => "not checked",
+            Verdict::NotInForce => "not in force",
+        };
+        print(&format!("{head}: {text}\n"));
+    }
+    if remarks.iter().any(|remark| remark.verdict == Verdict::NotInForce) { FAILED.into() } else { ExitCode::SUCCESS }
+}
+
+async fn apply(
+    source: &Source,
+    folder: &Path,
+    force: bool,
+    url: Option<&String>,
+    config: &Config,
+) -> Result<Vec<Remark>> {
+    let folder = &std::path::absolute(folder)?.components().collect::<std::path::PathBuf>();
+    let api = url.map(|url| prometheus::connect(url, config)).transpose()?;
+    let files = source.rule_files()?;
+    print(&list::changes(source)?);
+    print(&folder::write(folder, &files, force)?);
+    let mut remarks = vec![reload::reload(api.as_ref(), folder, &files).await];
+    remarks.extend(review::doubts(source, api.as_ref()).await?);
+    Ok(remarks)
+}

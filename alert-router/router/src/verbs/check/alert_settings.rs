@@ -1,0 +1,31 @@
+//! Whether the alert settings are valid and in force.
+
+use std::path::Path;
+
+use gjallarhorn_service::runtime;
+
+use super::finding::{Finding, Kind};
+use crate::alerts::remark::{Remark, Verdict};
+use crate::alerts::{self, Source, review};
+use crate::config::Config;
+use crate::verbs::cli::CheckOptions;
+
+/// Says nothing if there are no settings.
+pub(super) fn look(config: &Config, file: Option<&Path>, flags: &CheckOptions) -> Vec<Finding> {
+    let source = match Source::find(&alerts::beside(file)) {
+        Ok(source) => source,
+        Err(error) => return vec![error.into()],
+    };
+    let url = flags.prometheus.as_ref().or(config.prometheus.as_ref()).filter(|_| !flags.offline);
+    let remarks = runtime::block_on(async { review::all(&source, url, config).await });
+    let finding = |remark: Remark| {
+        let kind = match remark.verdict {
+            Verdict::InForce => Kind::Good,
+            Verdict::Doubtful => Kind::Warning,
+            Verdict::NotChecked => Kind::NotChecked,
+            Verdict::NotInForce => Kind::Mistake,
+        };
+        Finding { kind, ..Finding::new(remark.text, "") }
+    };
+    remarks.map_or_else(|error| vec![error.into()], |remarks| remarks.into_iter().map(finding).collect())
+}

@@ -1,0 +1,33 @@
+//! A rule file in the format of Prometheus.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Deserialize, Serialize)]
+pub(crate) struct File {
+    pub(crate) groups: Vec<Group>,
+}
+
+#[derive(Deserialize, Serialize)]
+pub(crate) struct Group {
+    pub(crate) name: String,
+    pub(crate) rules: Vec<Rule>,
+}
+
+/// A rule in the format of Prometheus.
+#[derive(Clone, Default, Deserialize, Serialize)]
+#[serde(default)]
+pub(crate) struct Rule {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) record: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) alert: Option<String>,
+    pub(crate) expr: String,
+    #[serde(rename = "for", skip_serializing_if = "Option::is_none")]
+    pub(crate) wait: Option<String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) labels: BTreeMap<String, String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) annotations: BTreeMap<String, String>,
+}

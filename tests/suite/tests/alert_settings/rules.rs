@@ -1,0 +1,123 @@
+//! Every setting of every alert changes its rules, in the same way in the router and in the chart.
+
+use anyhow::ensure;
+use gjallarhorn_router::alerts::catalogue;
+use gjallarhorn_rules::catalogue::{Alert, Number};
+
+use super::*;
+
+/// Names that mean something in regular expressions, PromQL, YAML or templates.
+const ODD: [&str; 3] = ["a.b+(c) {{ $x }}", "\"q\" \\d 'ä' `x`", "<<percent>> #: &"];
+
+/// Settings in which each alert that can be set has what `setting` returns.
+fn for_all(setting: impl Fn(&Alert) -> Option<Value>) -> Result<String> {
+    let alerts = catalogue()?.alerts.iter().filter(|(_, alert)| alert.fixed.is_none());
+    let alerts: BTreeMap<_, _> = alerts.filter_map(|(name, alert)| Some((name, setting(alert)?))).collect();
+    Ok(format!("house: all\noptional: [all]\nalerts: {}", json!(alerts)))
+}
+
+/// Each alert with its number at this position set.
+fn numbers(position: usize, value: fn(&Number) -> f64) -> Result<String> {
+    for_all(|alert| alert.numbers.iter().nth(position).map(|(name, number)| json!({name: value(number)})))
+}
+
+/// Each alert with exceptions of every kind that it has.
+fn exceptions(alert: &Alert) -> Option<Value> {
+    let (mut all, mut odin) = (json!({"for": "90s"}), json!({"severity": "info"}));
+    if let Some(subject) = &alert.subject {
+        let key = format!("{}s", subject.kind);
+        all[&key] = json!({ODD[0]: "off", ODD[1]: {"for": "2 days"}});
+        odin[&key] = json!({ODD[2]: {"for": 0}});
+    }
+    if alert.host_label.is_some() {
+        all["hosts"] = json!({"Odin.lan": odin, "[::1]:9100": {"enabled": alert.needed.is_some()}});
+    }
+    Some(all)
+}
+
+/// The expression of the rule that observes an alert, or that fires it.
+fn expression(groups: &Groups, name: &str, severity: &str, is_alerting: bool) -> String {
+    let is_it = |rule: &&Value| match is_alerting {
+        true => rule["alert"] == name,
+        false => rule["record"] == "gjallarhorn:alert:observed" && rule["labels"]["alertname"] == name,
+    };
+    let rules = groups.values().flatten().filter(is_it).filter(|rule| rule["labels"]["severity"] == severity);
+    rules.filter_map(|rule| rule["expr"].as_str()).collect()
+}
+
+#[test]
+fn each_setting_changes_the_expression_of_its_alert() -> Result<()> {
+    let alerts = || catalogue().into_iter().flat_map(|all| &all.alerts).filter(|(_, alert)| alert.fixed.is_none());
+    let rules = || alerts().flat_map(|(name, alert)| alert.rules.iter().map(move |rule| (name, alert, &rule.severity)));
+    let mut changed = 0;
+    for position in 0..alerts().map(|(_, alert)| alert.numbers.len()).max().unwrap_or_default() {
+        let (low, high) =
+            (of_router(&numbers(position, |one| one.min)?)?, of_router(&numbers(position, |one| one.max)?)?);
+        for (name, _, severity) in rules().filter(|(_, alert, _)| alert.numbers.len() > position) {
+            // The part before `while` and `healthy`.
+            let fault =
+                |groups| expression(groups, name, severity, false).split("# Once the").next().map(str::to_owned);
+            let fault = |groups| fault(groups).and_then(|text| text.split("# Without the").next().map(str::to_owned));
+            ensure!(fault(&low) != fault(&high), "number {position} of {name} does not change its fault");
+            changed += 1;
+        }
+        ensure!(!json!(low).to_string().contains("<<"), "a placeholder is left");
+    }
+    ensure!(changed > 45, "only {changed} numbers");
+    let late = of_router(&for_all(|_| Some(json!({"for": "77m", "severity": "info"})))?)?;
+    let off = of_router(&for_all(|alert| alert.needed.is_none().then(|| json!("off")))?)?;
+    for (name, alert, severity) in rules() {
+        let wanted = format!("lasted{{alertname=\"{name}\",severity=\"{severity}\"}} >= 4620");
+        ensure!(expression(&late, name, "info", true).contains(&wanted), "{name} has no {wanted}");
+        ensure!(expression(&off, name, severity, false).is_empty() == alert.needed.is_none(), "{name} is observed");
+    }
+    Ok(())
+}
+
+fn assert_same(helm: &str, settings: &str) -> Result<Groups> {
+    let (router, chart) = (of_router(settings)?, of_chart(helm, settings)?);
+    assert_eq!(Vec::from_iter(router.keys()), Vec::from_iter(chart.keys()));
+    for (router, chart) in router.values().zip(chart.values()) {
+        router.iter().zip(chart).for_each(|(router, chart)| assert_eq!(router, chart));
+        assert_eq!(router.len(), chart.len());
+    }
+    Ok(router)
+}
+
+#[test]
+#[ignore = "needs promtool and Helm"]
+fn promtool_accepts_every_setting_and_the_chart_makes_the_same_rules() -> Result<()> {
+    let extremes = |value: fn(&Number) -> f64| {
+        for_all(|alert| {
+            let numbers: BTreeMap<_, _> = alert.numbers.iter().map(|(name, number)| (name, value(number))).collect();
+            (!numbers.is_empty()).then(|| json!(numbers))
+        })
+    };
+    let off = for_all(|alert| alert.needed.is_none().then(|| json!(false)))?;
+    let (helm, folder) = (helm()?, temporary()?);
+    for settings in [extremes(|one| one.min)?, extremes(|one| one.max)?, off, for_all(exceptions)?] {
+        let file = folder.path().join("rules.yaml");
+        write(&assert_same(&helm, &settings)?, &file)?;
+        let said = peer("promtool").args(["check", "rules", "--lint=none"]).arg(&file).run(TIMEOUT)?;
+        ensure!(said.contains("SUCCESS"), "{said}");
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs Helm"]
+fn the_chart_reads_settings_as_the_router_does() -> Result<()> {
+    let helm = helm()?;
+    let typed = "house: hosts\nalerts: {PiHot: {hosts: {pi-2: 70 °C}}, PiSupplyLow: 4.70V, VoterLagging: 1000000, NodeSwapOn: Off, \
+                 SmartDiskHot: {hard-disk-celsius: '50', for: 1h30m, severity: Critical}, BackupStaleLock: on, AppDown: {for: 1d}}";
+    for settings in ["alerts: {}", TANK_AND_PI, typed] {
+        assert_same(&helm, settings)?;
+    }
+    let mistakes = include_str!("../../../../rules/tests/settings-mistakes.txt").lines();
+    for (alerts, words) in mistakes.filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(" => ")) {
+        let error =
+            of_chart(&helm, &format!("alerts: {{{alerts}}}")).err().with_context(|| format!("{alerts} is accepted"))?;
+        ensure!(format!("{error:#}").contains(words), "{alerts}: {error:#}");
+    }
+    Ok(())
+}
