@@ -46,6 +46,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         &[
             "gjallarhorn-engine",
             "gjallarhorn-release",
+            "gjallarhorn-rules",
             "gjallarhorn-service",
             "gjallarhorn-metrics",
             "gjallarhorn-client",
