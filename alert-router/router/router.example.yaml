@@ -114,7 +114,7 @@ partner:
   url: http://pi-2:19193
   role: primary # or standby, or witness
   name: pi-2 # in messages; by default the host of the URL
-  down_after: 45s
+  down_after: 30s
   access: {extra_root_file: /etc/gjallarhorn/ca.pem} # without a token or password here, that of `endpoint` is sent
 
 # The defaults:

@@ -18,6 +18,8 @@ use crate::webhook::{Alert, Labels, Status};
 
 /// An alert that begins later than this after a restart of Prometheus was not merely pending again.
 const LONGEST_FOR: Duration = Duration::from_secs(3600);
+/// Two Prometheus see the same fault begin within this time.
+const TWO_STARTS: Duration = Duration::from_secs(120);
 
 /// One alert of a webhook, and what it means.
 pub(super) struct Reading<'a> {
@@ -142,9 +144,10 @@ impl<'a> Reader<'a> {
             |back_at: Timestamp| back_at > known.senders_start() && sent.starts_at.since(back_at) < LONGEST_FOR;
         let has_restarted = || self.heartbeats.running(known).filter_map(|heartbeat| heartbeat.back_at).any(began_with);
         let is_later = sent.starts_at > known.key.starts_at;
+        let is_of_other = self.heartbeats.are_shared && sent.starts_at.since(known.key.starts_at) < TWO_STARTS;
         Evidence::of(sent).is_some()
             || sent.starts_at == known.senders_start()
-            || (is_later && (known.doubt().is_some() || is_disturbed() || has_restarted()))
+            || (is_later && (is_of_other || known.doubt().is_some() || is_disturbed() || has_restarted()))
     }
 }
 

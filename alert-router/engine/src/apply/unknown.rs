@@ -19,6 +19,8 @@ const END_WAIT: Duration = Duration::from_secs(115);
 /// The same with two Prometheus and two Alertmanagers. A machine that was frozen ends its alerts when it wakes up. The other Prometheus
 /// sends them again within 75 seconds, and Alertmanager passes that on within 75 more.
 const SHARED_END_WAIT: Duration = Duration::from_secs(180);
+/// Meanwhile it is reviewed this often. A review that is late by half of that shows that the router did not run, and could not hear them.
+const SHARED_REVIEW: Duration = Duration::from_secs(30);
 /// An alert expires at least so long after its Prometheus has stopped, which sends it about every 75 seconds.
 const STOPPED_BEFORE: Duration = Duration::from_secs(150);
 /// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.
@@ -53,8 +55,12 @@ impl State {
         for id in ids {
             let Some(mut group) = self.take_out(id) else { continue };
             let (heartbeats, unknown) = (self.heartbeats(context, &group.source), group.unknown().count());
+            let was_away = group.review_at.is_some_and(|due| context.at.since(due) > SHARED_REVIEW / 2);
             let mut doubts = Doubts::default();
             for alert in group.alerts.iter_mut().filter(|alert| alert.firing) {
+                if was_away && heartbeats.are_shared && alert.is_lost() && alert.evidence_id().is_none() {
+                    alert.certainty_mut().doubt.iter_mut().for_each(|doubt| doubt.noticed_at = context.at);
+                }
                 judge(alert, &mut doubts);
                 review(alert, &heartbeats, &mut doubts, context.at);
             }
@@ -246,7 +252,10 @@ impl Group {
     fn next_review(&self, heartbeats: &Heartbeats, at: Timestamp) -> Option<Timestamp> {
         let times = |alert: &TrackedAlert| {
             let doubt = alert.doubt().filter(|doubt| self.open && doubt.reason != Reason::NoData)?;
-            let end_wait = if heartbeats.are_shared { SHARED_END_WAIT } else { END_WAIT };
+            let end_wait = match heartbeats.are_shared {
+                true => SHARED_END_WAIT.min(at.since(doubt.noticed_at) + SHARED_REVIEW),
+                false => END_WAIT,
+            };
             let waits = [end_wait, UNKNOWN_AFTER].map(|wait| doubt.noticed_at.after(wait));
             let settled = heartbeats.running(alert).filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
             waits.into_iter().chain(settled).chain([at.after(REVIEW)]).filter(|time| *time > at).min()

@@ -3,11 +3,12 @@
 use super::report::KnownGroup;
 use super::told::{has_ended, told};
 use super::view::PartnerView;
+use crate::ending::Ending;
 use crate::learned::{Acknowledgement, End, GroupAt, Learned};
 use crate::names::GroupId;
 use crate::plan;
 use crate::policy::Policy;
-use crate::state::{Group, State};
+use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 
 /// What has to change here; `None` if nothing does.
@@ -20,7 +21,7 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
     for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
         for known in view.groups(id, group) {
             learned.acknowledged.extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
-            learned.ended.extend(end(group, known).map(|found| (at(id, group), found)));
+            learned.ended.extend(end(state, group, known).map(|found| (at(id, group), found)));
         }
     }
     for target in policy.targets.keys().filter(|target| policy.is_shared(target)) {
@@ -46,8 +47,15 @@ fn acknowledgement(group: &Group, known: &KnownGroup) -> Option<Acknowledgement>
 
 /// The end that this router has missed. Alertmanager sends it again, unless it was restarted meanwhile. The router's own alerts end
 /// when each router sees that.
-fn end(group: &Group, known: &KnownGroup) -> Option<End> {
+fn end(state: &State, group: &Group, known: &KnownGroup) -> Option<End> {
     let is_complete = group.firing().next().is_some() && group.truncated_alerts == 0 && group.dropped_alerts == 0;
     let is_over = || group.firing().all(|alert| has_ended(known, group, alert));
-    known.end.filter(|_| is_complete && !group.is_own() && is_over())
+    let was_away = known.closed_at.is_some_and(|closed_at| closed_at < state.started_at);
+    // Without evidence, a partner that was cut off from an exporter takes that for an end.
+    let is_believed = |end: &End, alert: &TrackedAlert| {
+        let is_proven = alert.evidence_id().is_some() && end.ending != Ending::NoLongerReported;
+        is_proven || was_away || alert.doubt().is_some()
+    };
+    let end = known.end.filter(|_| is_complete && !group.is_own() && is_over())?;
+    group.firing().all(|alert| is_believed(&end, alert)).then_some(end)
 }

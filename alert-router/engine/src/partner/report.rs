@@ -63,6 +63,9 @@ pub(super) struct KnownGroup {
     pub(super) end: Option<End>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) acknowledgement: Option<Acknowledgement>,
+    /// An alert fires that is not in doubt.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) sees_fault: bool,
     /// Without the targets whose notification it has given up.
     pub(super) targets: BTreeMap<TargetName, KnownDelivery>,
 }
@@ -132,6 +135,7 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
             closed_at: group.closed_at.filter(|_| !group.open),
             end: group.end.filter(|_| !group.open && !group.stale),
             acknowledgement: (version > 0).then_some(Acknowledgement { version, since }),
+            sees_fault: group.open && group.firing().any(|alert| alert.doubt().is_none()),
             targets: targets.collect(),
         });
     }

@@ -8,16 +8,16 @@ use super::view::PartnerView;
 use crate::names::TargetName;
 use crate::plan::{self, Candidate, Next};
 use crate::policy::{ABOUT_PARTNER, Policy, Severity};
-use crate::state::State;
+use crate::state::{State, TrackedAlert};
 use crate::time::Timestamp;
 
 /// How long the standby leaves a notification to the primary.
-const WAIT: Duration = Duration::from_secs(30);
+const WAIT: Duration = Duration::from_secs(20);
 /// The same while it is not clear whether the primary is down, and for a critical alert while it works through a storm.
-const LONG_WAIT: Duration = Duration::from_secs(60);
+const LONG_WAIT: Duration = Duration::from_secs(40);
 /// The same for other notifications in a storm.
 const STORM_WAIT: Duration = Duration::from_secs(10 * 60);
-/// After a router is back, Prometheus and Alertmanager say for a while that it is down.
+/// After a machine is back, Prometheus and Alertmanager need some time to correct what they have said meanwhile.
 const BACK_WAIT: Duration = Duration::from_secs(5 * 60);
 
 /// The notification for `target` at `now`. Without a `view` the partner must be asked first.
@@ -48,7 +48,10 @@ pub(crate) fn next(
     {
         return report;
     }
-    let mut next = plan::next_of(state, policy, (target, now, max_single), &|candidate| match turn.due_at(candidate) {
+    let mut next = plan::next_of(state, policy, (target, now, max_single), &|candidate| match turn
+        .due_at(candidate)
+        .max(disputed_until(view, candidate))
+    {
         _ if is_report(candidate) => Some(now),
         at if at > now => Some(at),
         at => told(view, policy, target, candidate).is_none().then_some(at),
@@ -59,6 +62,18 @@ pub(crate) fn next(
         notification.possibly_repeated |= notification.edits.is_none() && is_shared && turn.is_in_doubt();
     }
     next
+}
+
+/// An end without evidence waits while the partner sees the fault. The Prometheus here may have been cut off from an exporter.
+fn disputed_until(view: &PartnerView, candidate: &Candidate<'_>) -> Timestamp {
+    let group = candidate.group;
+    let fires_there = |alert: &TrackedAlert| {
+        let mut seen = view.groups(candidate.id, group).filter(|known| known.sees_fault);
+        alert.evidence_id().is_none() && seen.any(|known| known.firing_of(alert).is_some_and(|(_, lasts)| lasts))
+    };
+    let is_disputed = || view.targets.is_some() && !group.is_own() && group.alerts.iter().any(fires_there);
+    let closed_at = group.closed_at.filter(|_| !group.open && is_disputed());
+    closed_at.map(|closed_at| closed_at.max(view.answers_since).after(BACK_WAIT)).unwrap_or_default()
 }
 
 struct Turn {

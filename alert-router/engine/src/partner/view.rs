@@ -15,6 +15,8 @@ const CLOCK_NOISE_MS: u64 = 1000;
 pub struct PartnerView {
     /// `None` if it has not answered the last question.
     pub(super) targets: Option<BTreeMap<TargetName, PartnerTarget>>,
+    /// Since when it answers without a break.
+    pub(super) answers_since: Timestamp,
     /// What it has sent stays true while it does not answer.
     pub(super) knowledge: Knowledge,
     /// By how much the times in `knowledge` were moved.
@@ -32,7 +34,9 @@ impl PartnerView {
             self.knowledge.shift(difference.saturating_sub(self.shifted_ms));
             self.shifted_ms = difference;
         }
-        self.targets = Some(report.targets);
+        if self.targets.replace(report.targets).is_none() || self.answers_since > now {
+            self.answers_since = now;
+        }
     }
 
     /// It has not answered.

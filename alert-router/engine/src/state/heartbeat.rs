@@ -147,7 +147,13 @@ impl SenderState {
             let was_away = known.has_ended || at.since(known.arrived_at) >= timeout;
             // Two Alertmanagers may disagree about the start.
             let has_restarted = new.started > known.started;
-            new.back_at = if was_away || has_restarted { Some(at) } else { known.back_at };
+            // Of two Prometheus, either may have sent it last, so a start may be noticed hours later.
+            let ran_ms = new.evaluated.filter(|_| policy.is_pair() && !was_away).map_or(0, |now| now.0 - new.started.0);
+            new.back_at = if was_away || has_restarted {
+                known.back_at.filter(|_| ran_ms > 0).max(Some(at.shifted(-ran_ms)))
+            } else {
+                known.back_at
+            };
             new.started = if was_away { new.started } else { new.started.max(known.started) };
             self.heartbeats.remove(index);
         }

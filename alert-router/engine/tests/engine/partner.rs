@@ -106,7 +106,7 @@ impl Pair {
         let name = ["pi-2", "pi-1"][index].to_owned();
         let verdict = match (*missed, world.engine.is_partner_down()) {
             (0, true) => Some(Event::PartnerSeen { name }),
-            (45.., false) => Some(Event::PartnerDown { name, reason: "no answer".to_owned() }),
+            (30.., false) => Some(Event::PartnerDown { name, reason: "no answer".to_owned() }),
             _ => None,
         };
         let clock = world.engine.wake_at().filter(|at| *at <= world.now).map(|_| Event::Clock);
@@ -171,7 +171,7 @@ fn the_standby_sends_what_a_living_primary_cannot_or_was_refused() {
     ] {
         let mut pair = Pair::new();
         pair.routers[PRIMARY].failure = Some(failure.clone());
-        assert_eq!(pair.receive("g", &[critical("tank")]).run(28).told(&discord(), "tank"), []);
+        assert_eq!(pair.receive("g", &[critical("tank")]).run(18).told(&discord(), "tank"), []);
         pair.run(6).routers[PRIMARY].failure = None;
         let rings: Vec<_> = pair
             .run(120)
@@ -195,7 +195,7 @@ fn a_new_firing_rings_although_the_partner_still_has_the_old_one() {
         pair.receive("g", std::slice::from_ref(&tank)).run(60);
         for alerts in [[over(&tank)], [alert("ZfsPoolDegraded", "critical", "tank", start)]] {
             pair.routers[PRIMARY].world.receive(hook("g", &alerts));
-            pair.run(120).skip(HOUR);
+            pair.run(120).skip(HOUR).run(10);
         }
         let expected = [Kind::Firing, Kind::Resolved, Kind::Firing].map(|kind| (PRIMARY, kind));
         assert_eq!(pair.told(&mail(), "tank"), expected, "{start}");
@@ -221,6 +221,7 @@ fn a_router_that_was_away_learns_how_an_episode_has_ended() {
     pair.routers[PRIMARY].world.receive(hook("g", &[critical("tank")]));
     pair.receive("g", &[critical("tank")]).run(120).receive("g", &[over(&critical("tank"))]).run(60);
     pair.routers[PRIMARY].backlog.clear();
+    pair.routers[PRIMARY].world.configure();
     pair.routers[PRIMARY].runs = true;
     assert_eq!(pair.run(120).told(&mail(), "tank"), [(STANDBY, Kind::Firing), (STANDBY, Kind::Resolved)]);
     assert_eq!(pair.routers[PRIMARY].world.engine.firing_groups(), []);
@@ -280,10 +281,6 @@ fn the_death_of_the_partner_is_one_message_and_its_removal_no_recovery() {
 #[test]
 fn an_end_without_evidence_waits_for_the_other_prometheus() {
     let (mut pair, tank) = (Pair::new(), critical("tank"));
-    let watchdog = |now: Timestamp| {
-        let annotations = labels(&[("evidence", &format!("running {} 1 Watchdog", now.secs()))]);
-        [Alert { labels: labels(&[("alertname", "Watchdog")]), annotations, ..Alert::default() }]
-    };
     let expired = Alert { ends_at: Some(START), ..over(&tank) };
     for (alert, minutes) in [(&tank, 2), (&expired, 2), (&tank, 2), (&expired, 4)] {
         assert_eq!(pair.told(&mail(), "✅"), []);
@@ -293,6 +290,53 @@ fn an_end_without_evidence_waits_for_the_other_prometheus() {
         }
     }
     assert_eq!(pair.told(&mail(), "tank"), [(PRIMARY, Kind::Firing), (PRIMARY, Kind::Resolved)]);
+}
+
+#[test]
+fn the_other_prometheus_is_no_restart_and_no_new_firing() {
+    let (mut pair, tank) = (Pair::new(), critical("tank"));
+    let watchdog = |now: Timestamp, started: i64| {
+        let annotations =
+            labels(&[("evidence", &format!("running {} {} Watchdog", now.secs(), START.secs() - started))]);
+        [Alert { labels: labels(&[("alertname", "Watchdog")]), annotations, ..Alert::default() }]
+    };
+    let later = alert("ZfsPoolDegraded", "critical", "tank", -50);
+    for (alert, started, minutes) in [(&tank, 600, 2), (&later, 600, 1), (&over(&later), 590, 4)] {
+        pair.receive("g", std::slice::from_ref(alert));
+        for _ in 0..minutes {
+            pair.receive("w", &watchdog(pair.now(), started)).run(60);
+        }
+    }
+    assert_eq!(pair.told(&mail(), "tank"), [(PRIMARY, Kind::Firing), (PRIMARY, Kind::Resolved)]);
+}
+
+fn watchdog(now: Timestamp) -> [Alert; 1] {
+    let annotations = labels(&[("evidence", &format!("running {} 1 Watchdog", now.secs()))]);
+    [Alert { labels: labels(&[("alertname", "Watchdog")]), annotations, ..Alert::default() }]
+}
+
+/// Only the standby is told of the end, and hears that it was none when it is back.
+#[test]
+fn a_router_that_was_frozen_or_cut_off_tells_no_end_that_is_none() {
+    for is_frozen in [true, false] {
+        let (mut pair, tank) = (Pair::new(), critical("tank"));
+        pair.receive("w", &watchdog(START)).receive("g", std::slice::from_ref(&tank)).run(60);
+        pair.routers[STANDBY].world.receive(hook("g", &[over(&tank)]));
+        (pair.is_split, pair.routers[STANDBY].runs) = (true, !is_frozen);
+        pair.routers[STANDBY].failure = Some(Outcome::Retry { after: None, reason: "no route".to_owned() });
+        for _ in 0..4 {
+            pair.receive("w", &watchdog(pair.now())).run(60);
+        }
+        (pair.is_split, pair.routers[STANDBY].runs, pair.routers[STANDBY].failure) = (false, true, None);
+        assert_eq!(pair.run(2).routers[STANDBY].world.engine.reported_alerts("am").len(), usize::from(is_frozen));
+        assert_eq!(pair.run(90).routers[PRIMARY].world.engine.reported_alerts("am").len(), 1);
+        pair.routers[STANDBY].world.receive(hook("g", &[tank]));
+        assert!(
+            !pair.run(600).sent.iter().any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank")),
+            "{:#?}",
+            pair.sent
+        );
+    }
 }
 
 proptest! {

@@ -42,7 +42,7 @@ pub enum PartnerRole {
 }
 
 fn down_after() -> Span<5, 3600> {
-    Span::seconds(45)
+    Span::seconds(30)
 }
 
 impl Partner {

@@ -32,7 +32,9 @@ pub(super) fn seconds(written: &str) -> Result<u64, String> {
     let (first, unit, rest) = split(text).ok_or_else(wrong)?;
     match (unit, rest) {
         ("", "") => {
-            return Err(format!("`{first}` has no unit; write `{KEY}: {first}s`, `{first}m`, `{first}h` or `{first}d`"));
+            return Err(format!(
+                "`{first}` has no unit; write `{KEY}: {first}s`, `{first}m`, `{first}h` or `{first}d`"
+            ));
         }
         ("m", "") if written.contains('M') => {
             return Err(format!("`{first}M` may be minutes or months; write `{KEY}: {first}m`, or the months in days"));

@@ -1,5 +1,5 @@
 //! Two real Prometheus, a real cluster of Alertmanager and two routers, with the intervals that ship. Several such pairs run side by
-//! side, because they mostly wait. This takes half an hour. `GJALLARHORN_SEED` gives other faults.
+//! side, because they mostly wait. This takes 35 minutes. `GJALLARHORN_SEED` gives other faults.
 
 use anyhow::{Result, anyhow, ensure};
 use gjallarhorn_rig::dice::Dice;
@@ -11,10 +11,9 @@ use serde_json::json;
 
 use super::story::{Story, TOLD_WITHIN, Tally, report};
 
-const PAIRS: usize = 10;
-const FAULTS_EACH: usize = 5;
-/// Seconds until the end of every alert must have been told. One without evidence waits three minutes.
-const LAST_ENDS: u64 = 330;
+const FAULTS: usize = 50;
+/// So many happen to one pair, one after the other.
+const FAULTS_EACH: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Fault {
@@ -42,7 +41,7 @@ fn deck(dice: &mut Dice) -> Vec<(Fault, usize)> {
     let kinds = parts().map(Fault::Kill).chain(parts().map(Fault::Freeze)).chain(others);
     let mut deck: Vec<(Fault, usize)> = kinds.flat_map(|kind| [(kind, 0), (kind, 1)]).collect();
     deck.extend([true, true, true, false, false].map(|is_killed| (Fault::AfterAnswer { is_killed }, 0)));
-    while deck.len() < PAIRS * FAULTS_EACH {
+    while deck.len() < FAULTS {
         deck.push(deck[dice.below(29) as usize]);
     }
     for index in (1..deck.len()).rev() {
@@ -118,9 +117,7 @@ fn play(story: &mut Story, dice: &mut Dice, (fault, machine): (Fault, usize), op
     story.pass(lasts - story.now().saturating_sub(began).as_secs().min(lasts));
     let reports = story.rings(&format!("{}: alert router does not answer", NAMES[machine]));
     let reports = reports.iter().filter(|ring| ring.at > began).count();
-    // The fifth report within an hour is held back as flapping.
-    let is_flapping = story.rings(&format!("{}: alert router does not answer", NAMES[machine])).len() >= 4;
-    if reports != usize::from(fault.hides_router()) && !(is_flapping && reports == 0) {
+    if reports != usize::from(fault.hides_router()) {
         story.tally.mistakes.push(format!("{fault:?} at {began:?}: the partner was reported {reports} times"));
     }
     new.push(story.break_pool(dice.chance(500), None));
@@ -128,7 +125,7 @@ fn play(story: &mut Story, dice: &mut Dice, (fault, machine): (Fault, usize), op
     story.note("RETURN".to_owned());
     fault.set(&mut story.pair, machine, false)?;
     story.tally.faults += 1;
-    story.pass(30 + dice.below(20));
+    story.pass(45 + dice.below(20));
     Ok(new)
 }
 
@@ -155,9 +152,9 @@ fn with_faults(number: usize, seed: u64, faults: &[(Fault, usize)]) -> Result<Ta
     for fault in faults {
         open = play(&mut story, &mut dice, *fault, open)?;
     }
-    story.pass(45);
+    story.pass(30);
     open.into_iter().for_each(|number| story.repair(number));
-    story.pass(LAST_ENDS);
+    story.wait_for_ends();
     for muted in ["pool silenced", "pool maintained"] {
         let rings = story.rings(muted);
         story.tally.mistakes.extend(rings.iter().map(|ring| format!("{muted} rang at {:?}", ring.at)));
@@ -174,11 +171,11 @@ fn healthy() -> Result<Tally> {
     }
     story.pass(TOLD_WITHIN.as_secs());
     (0..100).for_each(|number| story.repair(number));
-    story.pass(LAST_ENDS + 120);
+    story.wait_for_ends();
     let others = story.rings("").iter().filter(|ring| ring.content().contains("alert router")).count();
     let marked = story.rings("possibly repeated").len();
     let mut tally = story.judge("healthy");
-    if (tally.alerts, tally.duplicates, marked, others) != (100, 0, 0, 0) {
+    if (tally.alerts, tally.duplicates + tally.revived, marked, others) != (100, 0, 0, 0) {
         tally
             .mistakes
             .push(format!("healthy: {} duplicates, {marked} marked, {others} about a router", tally.duplicates));
@@ -203,6 +200,6 @@ fn each_alert_rings_once_and_no_fault_hides_one() -> Result<()> {
     }
     report(&format!("seed {seed}\nhealthy: {healthy:#?}\nwith faults: {all:#?}"));
     assert_eq!([healthy.mistakes, all.mistakes].concat(), [""; 0]);
-    assert_eq!((all.faults, all.unmarked), (PAIRS * FAULTS_EACH, 0));
+    assert_eq!((all.faults, all.unmarked), (FAULTS, 0));
     Ok(())
 }

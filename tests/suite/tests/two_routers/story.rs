@@ -7,9 +7,12 @@ use std::time::{Duration, Instant};
 use anyhow::Result;
 use gjallarhorn_rig::discord::{Message, Version};
 use gjallarhorn_rig::pair::{Pair, Part};
+use gjallarhorn_rig::wait::until;
 
 /// A critical alert must have rung within this time.
 pub(super) const TOLD_WITHIN: Duration = Duration::from_secs(120);
+/// The end of an alert without evidence waits until a restarted Prometheus has run for 15 minutes.
+const LAST_ENDS: Duration = Duration::from_secs(18 * 60);
 
 /// One broken pool. No name is a part of another.
 struct Trouble {
@@ -30,6 +33,8 @@ pub(super) struct Tally {
     pub(super) duplicates: usize,
     /// Alerts that rang twice without the note that says so.
     pub(super) unmarked: usize,
+    /// Rings about an alert that had ended: a restarted Prometheus evaluates its old samples once more.
+    pub(super) revived: usize,
     pub(super) false_ends: usize,
     pub(super) slowest: Duration,
     /// Everything that must not happen.
@@ -43,6 +48,7 @@ impl Tally {
         self.ended += other.ended;
         self.duplicates += other.duplicates;
         self.unmarked += other.unmarked;
+        self.revived += other.revived;
         self.false_ends += other.false_ends;
         self.slowest = self.slowest.max(other.slowest);
         self.mistakes.extend(other.mistakes);
@@ -61,6 +67,11 @@ pub(super) struct Story {
 fn text(version: &Version) -> String {
     let files = version.files.iter().map(|file| String::from_utf8_lossy(&file.content));
     version.body.to_string() + &files.collect::<String>()
+}
+
+fn ends<'a>(messages: &'a [Message], pool: &str) -> Vec<&'a Version> {
+    let is_end = |version: &&Version| version.content().starts_with('✅') && text(version).contains(pool);
+    messages.iter().flat_map(|message| &message.versions).filter(is_end).collect()
 }
 
 impl Story {
@@ -119,6 +130,17 @@ impl Story {
             .collect()
     }
 
+    /// Waits until the end of each repaired pool was told, and a minute more for what may follow. One that is missing is judged later.
+    pub(super) fn wait_for_ends(&self) {
+        drop(until("all ends", LAST_ENDS, || {
+            self.pass(5);
+            let messages = self.pair.phone.messages();
+            let mut repaired = self.troubles.iter().filter(|trouble| trouble.ended.is_some());
+            repaired.all(|trouble| !ends(&messages, &trouble.pool).is_empty()).then_some(())
+        }));
+        self.pass(60);
+    }
+
     /// Compares the phone with the truth. If that fails, everything that happened is printed.
     pub(super) fn judge(mut self, name: &str) -> Tally {
         let messages = self.pair.phone.messages();
@@ -147,8 +169,13 @@ impl Story {
         let (rings, pool) = (self.rings(&trouble.pool), &trouble.pool);
         let tally = &mut self.tally;
         tally.alerts += 1;
-        tally.duplicates += rings.len().saturating_sub(1);
-        let unmarked = rings.iter().filter(|ring| !text(ring).contains("possibly repeated"));
+        // The ring about another alert of the group may mention it below its first line.
+        let again = rings.iter().skip(1).filter(|ring| ring.content().contains(pool) || !ring.files.is_empty());
+        let (revived, duplicates): (Vec<_>, Vec<_>) =
+            again.partition(|ring| trouble.ended.is_some_and(|ended| ring.at > ended));
+        tally.revived += revived.len();
+        tally.duplicates += duplicates.len();
+        let unmarked = rings.iter().take(1).chain(duplicates).filter(|ring| !text(ring).contains("possibly repeated"));
         tally.unmarked += usize::from(unmarked.count() > 1);
         match rings.first().map(|first| first.at.saturating_sub(trouble.began)) {
             Some(delay) if delay <= TOLD_WITHIN => tally.slowest = tally.slowest.max(delay),
@@ -158,8 +185,7 @@ impl Story {
 
     fn judge_end(&mut self, trouble: &Trouble, messages: &[Message]) {
         let pool = &trouble.pool;
-        let is_end = |version: &&Version| version.content().starts_with('✅') && text(version).contains(pool);
-        let ends: Vec<&Version> = messages.iter().flat_map(|message| &message.versions).filter(is_end).collect();
+        let ends = ends(messages, pool);
         for early in ends.iter().filter(|end| trouble.ended.is_none_or(|ended| end.at < ended)) {
             self.tally.false_ends += 1;
             self.tally.mistakes.push(format!("a false ✅ about {pool} at {:?}", early.at));
