@@ -10,7 +10,7 @@ use crate::notification::Notification;
 use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
-use crate::render::{self, Draft, FiringGroup};
+use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
 use crate::state::{Group, RestoreError, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Webhook};
@@ -196,6 +196,16 @@ impl Engine {
     /// The groups that fire, the most severe first, then the oldest.
     pub fn firing_groups(&self) -> Vec<FiringGroup> {
         render::firing_groups(&self.state, &self.policy)
+    }
+
+    /// The latest episode of a group, as long as the engine knows it.
+    pub fn details(&self, group: &GroupId) -> Option<GroupDetails> {
+        Some(render::details::details(self.state.groups.get(group)?, &self.policy, self.state.last_event_at))
+    }
+
+    /// The alert whose graph belongs to a notification, if any.
+    pub fn graph_subject(&self, notification: &Notification) -> Option<GraphSubject> {
+        render::details::graph_subject(&self.state, notification)
     }
 
     /// The labels of each firing alert of a group.

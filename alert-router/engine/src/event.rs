@@ -107,6 +107,11 @@ pub enum Event {
         /// The group.
         group: GroupId,
     },
+    /// A person takes [`Event::Acknowledged`] back, so there are reminders again.
+    Unacknowledged {
+        /// The group.
+        group: GroupId,
+    },
     /// Alertmanager no longer sends any alert of a group, or sends them again.
     Suppressed {
         /// The group.

@@ -73,6 +73,7 @@
 //! | annotation `over` | the first line when the alert is resolved: `{where}: {what is well again}`, to which ` after 15 min` is added |
 //! | annotation `evidence` | what Prometheus saw last; it decides whether an end is a recovery, and is never shown |
 //! | annotation `nodes` | the hosts whose maintenance holds the alert back, in place of its own |
+//! | annotation `numbers` | the thresholds of its rule as `name=value`, for the line in its graph |
 //! | annotations `action`, `description`, `runbook_url`, `dashboard_url` | the embed or mail; commands are in backticks |
 //!
 //! Summaries of other rule sets do not begin with a place and often name nothing ("Pod is crash looping."). Their line is
@@ -120,7 +121,8 @@ pub use policy::{
 };
 pub use preview::{Preview, preview};
 pub use render::{
-    Attachment, DiscordMessage, Draft, Embed, Field, FiringGroup, Importance, Link, MailMessage, PushMessage,
+    AlertDetails, Attachment, ChatMessage, DiscordMessage, Draft, Embed, Field, FiringGroup, GraphSubject,
+    GroupDetails, Importance, Link, MailMessage, PushMessage, Span,
 };
 pub use state::{CHECKPOINT_VERSION, RestoreError};
 pub use time::{Timestamp, Zone};

@@ -21,10 +21,24 @@ impl State {
         }
     }
 
+    /// Lets the reminders of a group go on.
+    pub(super) fn unacknowledge(&mut self, context: &mut Context<'_>, id: &GroupId) {
+        if self.groups.get(id).is_some_and(|group| group.open && group.acknowledged_at.is_some()) {
+            self.update_group(context.policy, id, |group| {
+                group.acknowledged_at = None;
+                group.count_acknowledgement(context);
+            });
+            self.record_step(context, id, DecisionKind::Acknowledged, "nobody is on it any more".to_owned());
+        }
+    }
+
     /// Shows in the message of a group whether Alertmanager sends its alerts. If it does not, there are no reminders either.
     pub(super) fn suppress(&mut self, context: &mut Context<'_>, id: &GroupId, suppression: Option<Suppression>) {
         let at = context.at;
-        if self.groups.get(id).is_some_and(|group| group.open && group.suppression != suppression) {
+        if self.groups.get(id).is_some_and(|group| !group.open && suppression.is_none()) {
+            // A silence outlasts the episode. The message about the end does not show it.
+            self.update_group(context.policy, id, |group| group.suppression = None);
+        } else if self.groups.get(id).is_some_and(|group| group.open && group.suppression != suppression) {
             self.update_group(context.policy, id, |group| group.suppression = suppression);
             let text = match suppression {
                 Some(Suppression::Silenced(until)) => {

@@ -213,7 +213,10 @@ impl GroupUpdate<'_, '_> {
         }
         for (change, keys) in changes.alerts {
             let (kind, reason) = change.decision();
-            log.record(kind, reason).group(self.id).alerts(keys);
+            // The history takes the severity of an episode from here.
+            let is_start = matches!(kind, DecisionKind::Fired | DecisionKind::Refired);
+            let severity = if is_start { format!(" ({})", group.severity().as_str()) } else { String::new() };
+            log.record(kind, format!("{reason}{severity}")).group(self.id).alerts(keys);
         }
     }
 }

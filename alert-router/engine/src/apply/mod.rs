@@ -76,6 +76,7 @@ pub(crate) fn apply(state: &mut State, policy: &Policy, at: Timestamp, event: &E
         Event::Reported { source, watchdog } => state.read_listed_watchdog(context, source, watchdog),
         Event::Removed { group } => state.remove_unknown(context, group),
         Event::Acknowledged { group } => state.acknowledge(context, group),
+        Event::Unacknowledged { group } => state.unacknowledge(context, group),
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
         Event::PartnerSeen { name } => state.partner_seen(context, name),
         Event::PartnerDown { name, reason } => state.partner_down(context, name, reason),

@@ -89,7 +89,9 @@ const UNIT_SUFFIXES: [&str; 6] = [".service", ".timer", ".socket", ".mount", ".p
 const HOST_LABELS: [&str; 5] = ["node", "nodename", "kubernetes_node", "hostname", "host"];
 
 /// Labels of the sender and of the exporter. They say nothing specific about an alert.
-const UNSPECIFIC: [&str; 23] = [
+const UNSPECIFIC: [&str; 25] = [
+    "rules",
+    "default_severity",
     "grafana_folder",
     "datasource_uid",
     "ref_id",

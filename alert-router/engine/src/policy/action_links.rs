@@ -60,6 +60,17 @@ impl fmt::Debug for ActionLinks {
 }
 
 impl ActionLinks {
+    /// The word in the URL of the page of an alert, on which its reader may do everything about it.
+    pub const PAGE_WORD: &str = "open";
+    /// The text of the link to that page.
+    pub const PAGE_LABEL: &str = "Details";
+
+    /// The URL of the page of an episode.
+    pub(crate) fn page(&self, group: &GroupId, episode: u64, until: Timestamp) -> String {
+        let path = format!("{}/{}/{episode}/{}", Self::PAGE_WORD, group.0, until.secs());
+        format!("{}/{path}/{}", self.url, (self.sign)(&path))
+    }
+
     /// The path that is signed: `ack/GROUP/EPISODE/SECONDS`, with the end of its validity.
     pub fn path(action: Action, group: &GroupId, episode: u64, until: Timestamp) -> String {
         format!("{}/{}/{episode}/{}", action.word(), group.0, until.secs())

@@ -61,6 +61,8 @@ pub(super) struct Content {
     pub(super) footer: String,
     /// A link to the main message, for a short message.
     pub(super) main_message_link: Option<String>,
+    /// The id of the main message at its target.
+    pub(super) main_message_id: Option<String>,
     /// The seed of the mail that began the thread.
     pub(super) thread_root: Option<String>,
     /// That the message may be a repeat.
@@ -112,6 +114,7 @@ impl Content {
                 .unwrap_or_default(),
             footer: footer(group, notification),
             main_message_link: main_message.and_then(|message| message.link.clone()),
+            main_message_id: main_message.map(|message| message.id.clone()),
             thread_root: delivery.and_then(|delivery| delivery.thread_root.clone()),
             ..Self::default()
         }

@@ -52,7 +52,7 @@ pub(super) fn render(content: &Content, mentions: Mentions, notification: &Notif
 }
 
 /// Whether the message shows everything about its groups, and not only what is new.
-fn shows_all(notification: &Notification) -> bool {
+pub(super) fn shows_all(notification: &Notification) -> bool {
     let has_unsent = notification.groups.iter().any(|notified| !notified.alerts.is_empty());
     notification.main_message
         || matches!(notification.kind, Kind::Digest(_))

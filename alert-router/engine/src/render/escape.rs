@@ -14,6 +14,14 @@ pub(super) fn discord(text: &str) -> String {
     if safe.trim().is_empty() && !text.trim().is_empty() { "…".to_owned() } else { safe }
 }
 
+/// Removes what a chat service turns into a link or a mention without any markup: the schemes of URLs, and the `@` before a name.
+pub(super) fn chat(text: &str) -> String {
+    let chars: Vec<char> = without_schemes(text).chars().collect();
+    let is_word = |at: Option<usize>| at.and_then(|at| chars.get(at)).is_some_and(char::is_ascii_alphanumeric);
+    let safe = |(at, char): (usize, &char)| if *char == '@' && !is_word(at.checked_sub(1)) { '＠' } else { *char };
+    chars.iter().enumerate().map(safe).collect()
+}
+
 /// Removes the schemes of URLs (`https://`), so that Discord does not turn them into links.
 fn without_schemes(text: &str) -> String {
     let mut kept = String::with_capacity(text.len());

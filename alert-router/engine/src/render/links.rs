@@ -1,4 +1,4 @@
-//! The links of a message: runbook, acknowledge, silence, graph, dashboard. The router never requests them.
+//! The links of a message: the alert's page, runbook, acknowledge, silence, graph, dashboard. The router never requests them.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use url::Url;
 
 use crate::describe;
 use crate::names::GroupId;
-use crate::policy::{Action, Policy};
+use crate::policy::{Action, ActionLinks, Policy};
 use crate::state::{Group, OWN_SOURCE, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
@@ -39,16 +39,25 @@ pub(super) fn for_alert(
     at: Timestamp,
 ) -> Vec<Link> {
     let actions = action_links(id, group, policy, at);
-    let dashboard = annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
     let silence = match &*alert.silence_url {
         // A resolved alert needs no silence.
         _ if !group.open || actions.iter().any(|link| link.label == Action::Silence.label()) => String::new(),
         "" => silence_url(group, alert),
         given => given.to_owned(),
     };
-    let others = [("Graph", &*alert.generator_url), ("Dashboard", dashboard), ("Silence", &silence)];
-    let others = others.into_iter().filter_map(|(label, url)| link(label, url));
-    runbook(alert, policy).into_iter().chain(actions).chain(others).collect()
+    let page = policy.action_links.as_ref().filter(|_| !group.is_notice());
+    let page = page.and_then(|links| link(ActionLinks::PAGE_LABEL, &links.page(id, group.episode, at.after(VALID))));
+    // The page has the runbooks of this project with the values of the alert in their commands.
+    let on_page = page.as_ref().filter(|_| own_runbook(alert).is_some());
+    let runbook = on_page.and_then(|page| link("Runbook", &format!("{}#runbook", page.url))).or(runbook(alert, policy));
+    let others = to_other_programs(alert).chain(link("Silence", &silence));
+    page.into_iter().chain(runbook).chain(actions).chain(others).collect()
+}
+
+/// The links to the query and to the dashboard of an alert.
+pub(super) fn to_other_programs(alert: &TrackedAlert) -> impl Iterator<Item = Link> {
+    let dashboard = annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
+    link("Graph", &alert.generator_url).into_iter().chain(link("Dashboard", dashboard))
 }
 
 /// How long a link to an action is valid after its message was sent or edited.
@@ -75,9 +84,8 @@ fn runbook(alert: &TrackedAlert, policy: &Policy) -> Option<Link> {
 
 /// The URL of the runbook of an alert. If the policy has no URL for the runbooks of this project, it is a path on the router.
 pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<String> {
-    let url = annotated(alert, ["runbook_url", "runbook"])?;
-    let Some(file) = url.strip_prefix(RUNBOOKS).or_else(|| url.strip_prefix(OLD_RUNBOOKS)) else {
-        return link("Runbook", url).map(|link| link.url);
+    let Some(file) = own_runbook(alert) else {
+        return link("Runbook", annotated(alert, ["runbook_url", "runbook"])?).map(|link| link.url);
     };
     let name = file.trim_end_matches(".md");
     name.bytes().all(|byte| byte.is_ascii_alphanumeric()).then(|| match &policy.runbooks_url {
@@ -85,6 +93,12 @@ pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<Strin
         Some(folder) => format!("{folder}/{name}"),
         None => format!("{RUNBOOKS}{name}"),
     })
+}
+
+/// The file of the runbook, if it is one of this project.
+fn own_runbook(alert: &TrackedAlert) -> Option<&str> {
+    let url = annotated(alert, ["runbook_url", "runbook"])?;
+    url.strip_prefix(RUNBOOKS).or_else(|| url.strip_prefix(OLD_RUNBOOKS))
 }
 
 fn annotated<'a>(alert: &'a TrackedAlert, names: [&str; 2]) -> Option<&'a str> {

@@ -73,7 +73,7 @@ fn paragraph(lines: impl Iterator<Item = String>) -> Option<String> {
 }
 
 /// When the alert began to fire, how long it fired, and its labels.
-fn facts(content: &Content) -> Vec<(String, String)> {
+pub(super) fn facts(content: &Content) -> Vec<(String, String)> {
     let since = content.since.map(|since| ("since".to_owned(), local_date_and_time(content, since)));
     let duration = content.duration.as_ref().map(|duration| ("lasted".to_owned(), duration.clone()));
     since.into_iter().chain(duration).chain(content.facts.iter().cloned()).collect()
@@ -88,7 +88,7 @@ fn local_date_and_time(content: &Content, at: Timestamp) -> String {
 }
 
 /// The times and texts of the timeline, and how many older entries there are.
-fn timeline(content: &Content) -> Vec<(String, String)> {
+pub(super) fn timeline(content: &Content) -> Vec<(String, String)> {
     if content.timeline.is_empty() {
         return Vec::new();
     }
@@ -115,7 +115,7 @@ const fn color(content: &Content) -> &'static str {
 }
 
 /// The parts of a text: every second one was in backticks. If a backtick has no partner, the text is one part.
-fn code_parts(text: &str) -> Vec<&str> {
+pub(super) fn code_parts(text: &str) -> Vec<&str> {
     let parts: Vec<&str> = text.split('`').collect();
     if parts.len() % 2 == 1 { parts } else { vec![text] }
 }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::policy::Mentions;
+use crate::policy::{Mentions, Severity};
 use crate::time::Timestamp;
 
 /// A Discord message, every part within Discord's limits (counted in UTF-16 units) and escaped.
@@ -98,6 +98,48 @@ pub struct PushMessage {
     pub links: Vec<Link>,
     /// `High` for new critical alerts, `Low` if it makes no sound.
     pub importance: Importance,
+}
+
+/// A message for a chat service, without markup. Line, paragraphs and footer together have at most 3,600 UTF-16 units.
+///
+/// Outside [`Span::Code`] there is no URL and no `@name`, which such services turn into links and mentions by themselves.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct ChatMessage {
+    /// The first line, which a phone shows. Never empty.
+    pub line: String,
+    /// What to do, what it means, the alerts and the facts. No paragraph and no span is empty.
+    pub paragraphs: Vec<Vec<Span>>,
+    /// The ids for `explain`; empty in a short message.
+    pub footer: String,
+    /// The page of the alert, the actions, runbook, graph and dashboard, as far as they are known.
+    pub links: Vec<Link>,
+    /// Whether a new message should make no sound.
+    pub silent: bool,
+    /// The severity of the alerts that it announces, to mention people for. `None` if it mentions nobody.
+    pub announces: Option<Severity>,
+    /// The id of the main message, for a short message.
+    pub reply_to: Option<String>,
+    /// The list of all alerts, to be sent after the message.
+    pub attachment: Option<Attachment>,
+}
+
+/// A part of a paragraph with one style.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub enum Span {
+    /// Text without a style.
+    Plain(String),
+    /// Bold text.
+    Bold(String),
+    /// A command.
+    Code(String),
+}
+
+impl Span {
+    /// Its text.
+    pub fn text(&self) -> &str {
+        let (Self::Plain(text) | Self::Bold(text) | Self::Code(text)) = self;
+        text
+    }
 }
 
 /// How urgent a message is: the `Importance` header of a mail.

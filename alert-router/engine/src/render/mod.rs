@@ -1,11 +1,14 @@
 //! Renders notifications, and the groups that fire for the status page.
 //!
 //! `content` collects the content as plain text, `line` makes the first line, which a phone shows. `discord` and `mail` make
-//! the messages, within the limits of each; `push` makes a title and plain text, for every other kind of target.
+//! the messages, within the limits of each; `chat` makes paragraphs with styles, and `push` a title and plain text, for
+//! the other kinds of targets. `details` describes a group for its page.
 //! `escape` escapes text for Discord, and the template `mail.html` for a mail.
 
+mod chat;
 mod consequences;
 mod content;
+pub(crate) mod details;
 mod digest;
 mod discord;
 mod escape;
@@ -30,7 +33,10 @@ use crate::time::Timestamp;
 use crate::webhook::Labels;
 use content::Content;
 
-pub use message::{Attachment, DiscordMessage, Embed, Field, Importance, Link, MailMessage, PushMessage};
+pub use details::{AlertDetails, GraphSubject, GroupDetails};
+pub use message::{
+    Attachment, ChatMessage, DiscordMessage, Embed, Field, Importance, Link, MailMessage, PushMessage, Span,
+};
 
 /// The content of a notification. Each kind of target renders it in its own format.
 #[derive(Clone, Debug)]
@@ -66,6 +72,16 @@ impl Draft {
     /// Renders the push notification.
     pub fn push(&self) -> PushMessage {
         push::render(&self.content, &self.notification)
+    }
+
+    /// The list of all alerts, if the push notification has no room for it.
+    pub fn push_attachment(&self) -> Option<Attachment> {
+        push::attachment(&self.content, &self.notification)
+    }
+
+    /// Renders the message for a chat service.
+    pub fn chat(&self) -> ChatMessage {
+        chat::render(&self.content, &self.notification)
     }
 }
 

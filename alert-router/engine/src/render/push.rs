@@ -1,21 +1,19 @@
 //! Renders the content as a push notification: a title, plain text and links. A kind of target lays these out in its own format.
 
 use super::content::Content;
-use super::message::{Importance, Link, PushMessage};
+use super::message::{Attachment, Importance, Link, PushMessage};
 use super::{discord, links, mail};
-use crate::notification::Notification;
+use crate::notification::{Kind, Notification};
 
 /// The longest text, in bytes. An ntfy server takes 4,096 by default.
 const MAX_TEXT: usize = 3500;
 
 /// Renders the push notification. What to do comes first, because a phone shows only the first lines.
 pub(super) fn render(content: &Content, notification: &Notification) -> PushMessage {
-    let action = content.action.as_ref().map(|action| format!("Do: {action}"));
-    let mut parts: Vec<String> = content.note.iter().cloned().chain(action).collect();
-    parts.extend(content.description.clone());
-    parts.extend(content.omissions.iter().cloned());
-    let used: usize = parts.iter().map(|part| part.len() + 2).sum();
-    parts.extend(alerts(content, MAX_TEXT.saturating_sub(used)));
+    let mut parts = sentences(content);
+    let (mut lines, left_out) = alerts(content, &parts);
+    lines.extend((left_out > 0).then(|| format!("… and {left_out} more")));
+    parts.extend((!lines.is_empty()).then(|| lines.join("\n")));
     if parts.is_empty() {
         parts.push(content.footer.clone());
     }
@@ -34,16 +32,29 @@ pub(super) fn render(content: &Content, notification: &Notification) -> PushMess
     }
 }
 
-/// The lines of the alerts that fit into `room` bytes, and how many are left out.
-fn alerts(content: &Content, room: usize) -> Option<String> {
-    let mut left = room.saturating_sub(40);
+/// The list of all alerts, if the text does not name them all.
+pub(super) fn attachment(content: &Content, notification: &Notification) -> Option<Attachment> {
+    let has_consequences_in_file = content.attach_list && !matches!(notification.kind, Kind::Digest(_));
+    (has_consequences_in_file || alerts(content, &sentences(content)).1 > 0).then(|| discord::attachment(content))
+}
+
+/// The paragraphs before the alerts.
+fn sentences(content: &Content) -> Vec<String> {
+    let action = content.action.as_ref().map(|action| format!("Do: {action}"));
+    let texts = content.description.iter().chain(&content.omissions).cloned();
+    content.note.iter().cloned().chain(action).chain(texts).collect()
+}
+
+/// The lines of the alerts that fit after the sentences, and how many are left out.
+fn alerts(content: &Content, sentences: &[String]) -> (Vec<String>, usize) {
+    let used: usize = sentences.iter().map(|part| part.len() + 2).sum();
+    let mut left = MAX_TEXT.saturating_sub(used + 40);
     let fits = |line: &&str| {
         let fits = line.len() < left;
         left = left.saturating_sub(line.len() + 1);
         fits
     };
-    let mut lines: Vec<String> = content.alerts.lines().take_while(fits).map(str::to_owned).collect();
+    let lines: Vec<String> = content.alerts.lines().take_while(fits).map(str::to_owned).collect();
     let left_out = content.alerts.len() - lines.len();
-    lines.extend((left_out > 0).then(|| format!("… and {left_out} more")));
-    (!lines.is_empty()).then(|| lines.join("\n"))
+    (lines, left_out)
 }

@@ -13,13 +13,14 @@ use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Labels, Status, grafana};
 
 /// The annotations that messages are made of. The others are not stored.
-const STORED_ANNOTATIONS: [&str; 10] = [
+const STORED_ANNOTATIONS: [&str; 11] = [
     "action",
     "dashboard",
     "dashboard_url",
     "description",
     "message",
     "nodes",
+    "numbers",
     "over",
     "runbook",
     "runbook_url",

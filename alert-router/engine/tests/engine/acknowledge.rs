@@ -38,15 +38,31 @@ fn nobody_is_reminded_of_what_somebody_works_on() {
 
 #[test]
 fn the_links_stand_in_the_message_while_the_alert_fires() {
-    for (can_silence, labels) in [(true, vec!["I'm on it", "Silence 4 h"]), (false, vec!["I'm on it"])] {
+    for (can_silence, labels) in
+        [(true, vec!["Details", "I'm on it", "Silence 4 h"]), (false, vec!["Details", "I'm on it"])]
+    {
         let mut world = World::new(with_links(can_silence));
         world.receive(hook("odin", &[critical("tank")]));
         let message = world.deliver_next(&discord());
         let links = world.discord(&message).links;
         let own: Vec<_> = links.iter().filter(|link| link.url.contains("/act/")).collect();
         assert_eq!(own.iter().map(|link| link.label.as_str()).collect::<Vec<_>>(), labels);
-        assert!(own[0].url.contains(&format!("/act/ack/{}/1/", group(&world).0)), "{}", own[0].url);
+        for (link, word) in own.iter().zip(["open", "ack"]) {
+            assert!(link.url.contains(&format!("/act/{word}/{}/1/", group(&world).0)), "{}", link.url);
+        }
     }
+}
+
+#[test]
+fn reminders_go_on_when_a_person_is_no_longer_on_it() {
+    let mut world = World::new(policy());
+    world.receive(hook("odin", &[critical("tank")])).deliver_all(&discord());
+    world.apply(&Event::Acknowledged { group: group(&world) });
+    world.wait(5 * HOUR).receive(hook("odin", &[critical("tank")]));
+    assert!(!world.deliver_all(&discord()).contains(&Kind::Reminder));
+    world.apply(&Event::Unacknowledged { group: group(&world) });
+    world.wait(HOUR).receive(hook("odin", &[critical("tank")]));
+    assert!(world.deliver_all(&discord()).contains(&Kind::Reminder));
 }
 
 #[test]
@@ -107,6 +123,6 @@ fn a_reminder_has_buttons_that_are_valid_from_when_it_is_sent() {
     world.receive(hook("odin", &[critical("tank")])).deliver_all(&discord());
     let reminder = world.wait(16 * 24 * HOUR).receive(hook("odin", &[critical("tank")])).deliver_next(&discord());
     let (links, until) = (world.discord(&reminder).links, world.now.after(Duration::from_secs(14 * 24 * HOUR)));
-    assert_eq!((reminder.kind, links.len()), (Kind::Reminder, 2));
+    assert_eq!((reminder.kind, links.len()), (Kind::Reminder, 3));
     assert!(links.iter().all(|link| link.url.contains(&until.secs().to_string())), "{links:?}");
 }

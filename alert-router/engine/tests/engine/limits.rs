@@ -1,6 +1,8 @@
 //! Every message keeps every limit and nothing in it is live, whatever a label holds.
 
-use gjallarhorn_engine::{Alert, DiscordMessage, Labels, MailMessage, Outcome, Status, Timestamp, Webhook};
+use gjallarhorn_engine::{
+    Alert, ChatMessage, DiscordMessage, Labels, MailMessage, Outcome, Span, Status, Timestamp, Webhook,
+};
 use proptest::prelude::*;
 
 use crate::support::*;
@@ -212,7 +214,24 @@ fn check_mail(mail: &MailMessage) {
 
 fn check(world: &World, notification: &gjallarhorn_engine::Notification) {
     let draft = world.engine.draft(notification);
-    if notification.can.edit { check_discord(&draft.discord()) } else { check_mail(&draft.mail()) }
+    if notification.can.edit {
+        check_discord(&draft.discord())
+    } else {
+        check_mail(&draft.mail())
+    }
+    check_chat(&draft.chat());
+}
+
+fn check_chat(message: &ChatMessage) {
+    let spans = || message.paragraphs.iter().flatten();
+    let texts = spans().map(Span::text).chain([message.line.as_str(), &message.footer]);
+    let length: usize = texts.map(|text| text.encode_utf16().count()).sum();
+    assert!(length + 2 * message.paragraphs.len() <= 3600 && spans().count() < 100, "{message:?}");
+    assert!(!message.line.is_empty() && spans().all(|span| !span.text().is_empty()), "{message:?}");
+    let outside_code = spans().filter(|span| !matches!(span, Span::Code(_))).map(Span::text);
+    for text in outside_code.chain([message.line.as_str()]) {
+        assert!(!text.contains("://") && !text.contains(" @") && !text.starts_with('@'), "{text}");
+    }
 }
 
 /// Tells everything there is to tell, checking each message; the first ones are refused, as `refusals` says.

@@ -105,6 +105,6 @@ fn the_message_of_the_morning_has_buttons() {
     let digest = world.wait(UNTIL_MORNING).deliver_next(&discord());
     let links = world.discord(&digest).links;
     let labels: Vec<&str> = links.iter().map(|link| link.label.as_str()).collect();
-    assert_eq!(labels, ["All alerts", "First: I'm on it", "First: Silence 4 h"]);
+    assert_eq!(labels, ["All alerts", "First: Details", "First: I'm on it", "First: Silence 4 h"]);
     assert_eq!(links[0].url, "https://home.example.org/alerts/");
 }

@@ -125,6 +125,7 @@ fn kind(event: &Event) -> &'static str {
         Event::Reported { .. } => "reported",
         Event::Removed { .. } => "removed",
         Event::Acknowledged { .. } => "acknowledged",
+        Event::Unacknowledged { .. } => "unacknowledged",
         Event::Suppressed { .. } => "suppressed",
         Event::PartnerSeen { .. } => "partner-seen",
         Event::PartnerDown { .. } => "partner-down",

@@ -1,0 +1,140 @@
+//! Everything about one episode of a group, as plain text for its page, and what a graph of it needs.
+
+use std::cmp::Reverse;
+
+use super::message::Link;
+use super::{line, links, unknown};
+use crate::describe;
+use crate::event::Suppression;
+use crate::names::hash;
+use crate::notification::{Kind, Notification};
+use crate::policy::{Policy, Severity};
+use crate::state::{Group, OWN_SOURCE, State, TrackedAlert};
+use crate::text::clean;
+use crate::time::Timestamp;
+use crate::webhook::Labels;
+
+/// The most alerts of a group that are described.
+const MAX_ALERTS: usize = 100;
+/// The most alerts in a message that gets the graph of one of them.
+const MAX_WITH_GRAPH: usize = 8;
+
+/// The latest episode of a group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct GroupDetails {
+    /// The number of the episode.
+    pub episode: u64,
+    /// What is wrong, or how it ended, without a mark.
+    pub text: String,
+    /// Its highest severity.
+    pub severity: Severity,
+    /// When it began.
+    pub since: Timestamp,
+    /// When it ended; `None` while it fires.
+    pub ended_at: Option<Timestamp>,
+    /// Whether it ended, and health was seen.
+    pub has_recovered: bool,
+    /// What it means that it is unknown, if it is.
+    pub unknown: Option<&'static str>,
+    /// Whether the router itself raised it. Alertmanager does not have it then.
+    pub is_own: bool,
+    /// Why Alertmanager sends nothing about it. A silence may outlast the episode.
+    pub suppression: Option<Suppression>,
+    /// Its first alerts. The very first is the one whose texts a message shows.
+    pub alerts: Vec<AlertDetails>,
+    /// How many more alerts it has.
+    pub more_alerts: usize,
+    /// Changes whenever another set of alerts fires.
+    pub firing_digest: String,
+    /// What happened, the oldest first.
+    pub timeline: Vec<(Timestamp, String)>,
+}
+
+/// One alert of a group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct AlertDetails {
+    /// An id of hex digits, unique in its group.
+    pub id: String,
+    /// What is wrong, without a mark.
+    pub text: String,
+    /// Whether it fires.
+    pub is_firing: bool,
+    /// Its labels as they were sent, and the numbers of its rule.
+    pub subject: GraphSubject,
+    /// Its labels without control and direction characters.
+    pub shown_labels: Vec<(String, String)>,
+    /// What it means.
+    pub description: Option<String>,
+    /// The first thing to do, with commands in backticks.
+    pub action: Option<String>,
+    /// Its runbook: a URL, or a path on the router.
+    pub runbook_url: Option<String>,
+    /// Its query in Prometheus and its dashboard.
+    pub links: Vec<Link>,
+}
+
+/// What a graph of an alert is about.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct GraphSubject {
+    /// The labels of the alert.
+    pub labels: Labels,
+    /// Its annotation `numbers`: the thresholds of its rule, such as `clears_below=88 percent=93`.
+    pub numbers: String,
+}
+
+impl GraphSubject {
+    fn of(alert: &TrackedAlert) -> Self {
+        let numbers = alert.annotations.get("numbers").unwrap_or_default().to_owned();
+        Self { labels: alert.labels.to_labels(), numbers }
+    }
+}
+
+/// The alert whose graph belongs to a notification: the main one of a new message about one small group that fires.
+pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Option<GraphSubject> {
+    let [notified] = notification.groups.as_slice() else { return None };
+    let is_new = notification.kind.is_new_alert() || notification.kind == Kind::Repost;
+    let group = state.groups.get(&notified.group).filter(|group| group.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
+    let news = notification.news();
+    let joined = group.firing().find(|alert| news.contains(&alert.key));
+    joined.or_else(|| describe::main_alert(group)).filter(|_| is_new && !notification.plain).map(GraphSubject::of)
+}
+
+/// Describes a group.
+pub(crate) fn details(group: &Group, policy: &Policy, now: Timestamp) -> GroupDetails {
+    let main = describe::main_alert(group).map(|alert| &alert.key);
+    let mut alerts: Vec<&TrackedAlert> = group.alerts.iter().collect();
+    alerts.sort_by_key(|&alert| (Some(&alert.key) != main, !alert.firing, Reverse(alert.severity), &alert.key));
+    let mut firing: Vec<&str> = group.firing().map(|alert| alert.key.fingerprint.as_str()).collect();
+    firing.sort_unstable();
+    GroupDetails {
+        episode: group.episode,
+        text: if group.open { line::open_text(group, policy, now) } else { line::closed_title(group) },
+        severity: if group.open { group.severity() } else { group.peak_severity },
+        since: group.started_at(),
+        ended_at: (!group.open).then(|| group.ended_at().unwrap_or(group.changed_at)),
+        has_recovered: !group.open && !group.stale && group.has_recovered(),
+        unknown: unknown::description(group).filter(|_| group.open),
+        is_own: group.source == OWN_SOURCE,
+        suppression: group.suppression,
+        more_alerts: alerts.len().saturating_sub(MAX_ALERTS),
+        alerts: alerts.into_iter().take(MAX_ALERTS).map(|alert| alert_details(alert, policy)).collect(),
+        firing_digest: hash(firing),
+        timeline: group.timeline.iter().map(|entry| (entry.at, entry.text.clone())).collect(),
+    }
+}
+
+fn alert_details(alert: &TrackedAlert, policy: &Policy) -> AlertDetails {
+    AlertDetails {
+        id: hash([alert.key.fingerprint.as_str(), &alert.key.starts_at.0.to_string()]),
+        text: describe::full_text(alert),
+        is_firing: alert.firing,
+        subject: GraphSubject::of(alert),
+        shown_labels: alert.labels.iter().map(|(name, value)| (clean(name), clean(value))).collect(),
+        description: describe::description(alert),
+        action: describe::action(alert),
+        runbook_url: links::runbook_url(alert, policy),
+        links: links::to_other_programs(alert).map(|link| Link { label: link.label, url: link.url }).collect(),
+    }
+}
