@@ -10,6 +10,7 @@
 //! - [`peer`]: programs of Debian that are not installed.
 //! - [`terminal`]: a program that asks questions, on a terminal of its own.
 //! - [`discord`]: a fake Discord server with the limits and errors of the webhook API.
+//! - [`chat`]: fake servers of Slack, Telegram and ntfy.
 //! - [`smtp`]: a real postfix, and a fake mail server for errors that postfix cannot produce.
 //! - [`chain`]: exporter, Prometheus, Alertmanager and router, connected as in production.
 //! - [`debian`]: fresh Debian hosts with systemd, as containers.
@@ -23,6 +24,7 @@
 //! - [`kubernetes_node`]: a real node of Kubernetes that runs pods.
 
 pub mod chain;
+pub mod chat;
 pub mod debian;
 pub mod dice;
 pub mod discord;

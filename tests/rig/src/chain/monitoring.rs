@@ -65,6 +65,12 @@ impl Alertmanager {
         Ok(Self { port, running, _folder: folder })
     }
 
+    /// The id of its process.
+    #[must_use]
+    pub fn pid(&self) -> u32 {
+        self.running.pid()
+    }
+
     /// Its log so far.
     #[must_use]
     pub fn log(&self) -> String {
@@ -139,6 +145,19 @@ impl Prometheus {
     /// When it refuses the configuration or does not get ready; its log is in the error.
     pub fn configured(text: &str) -> Result<Self> {
         Self::run(temporary()?, text)
+    }
+
+    /// Starts it with nothing to scrape, and with these samples: lines of OpenMetrics with their times in seconds.
+    ///
+    /// # Errors
+    /// When promtool refuses the samples, or the program does not get ready.
+    pub fn with_history(samples: &str) -> Result<Self> {
+        let folder = temporary()?;
+        let file = folder.path().join("samples");
+        std::fs::write(&file, format!("{samples}# EOF\n"))?;
+        let program = peer("promtool").args(["tsdb", "create-blocks-from", "openmetrics", "--max-block-duration=500h"]);
+        program.arg(file).arg(folder.path().join("data")).run(UNPACK)?;
+        Self::run(folder, "{}")
     }
 
     fn run(folder: TempDir, text: &str) -> Result<Self> {

@@ -186,6 +186,12 @@ impl Router {
         Page::scrape(self.port)
     }
 
+    /// The id of its process, while it runs.
+    #[must_use]
+    pub fn pid(&self) -> Option<u32> {
+        self.running.as_ref().map(Running::pid)
+    }
+
     /// An address on it.
     #[must_use]
     pub fn url(&self, path: &str) -> String {

@@ -8,15 +8,15 @@
 //! Sources: Discord's API documentation (webhook resource, message resource, rate limits, error codes) and its OpenAPI
 //! description; figures that Discord does not document are marked in [`pace`].
 
-mod answer;
+pub(crate) mod answer;
 mod apply;
 mod mentions;
-mod multipart;
+pub(crate) mod multipart;
 mod pace;
 mod record;
-mod request;
+pub(crate) mod request;
 mod script;
-mod server;
+pub(crate) mod server;
 mod state;
 mod validate;
 
@@ -36,7 +36,7 @@ pub use pace::{Limits, Rate};
 pub use record::{Attached, Message, Request, Tally, Version};
 pub use script::Fault;
 
-use crate::wait::until;
+use crate::wait::{unix_now, until};
 use server::Server;
 use state::State;
 
@@ -70,7 +70,12 @@ impl Peer {
     /// When the address is taken or the certificate cannot be made.
     pub fn start_at(address: SocketAddr, limits: Limits) -> Result<Self> {
         let state = Arc::new(Mutex::new(State::new(limits)));
-        let server = Server::start(address, &state)?;
+        let shared = state.clone();
+        let react = move |now, asked: &_| {
+            let unix = Duration::from_secs(unix_now()).as_secs_f64();
+            shared.lock().unwrap_or_else(PoisonError::into_inner).react(now, unix, asked)
+        };
+        let server = Server::start(address, Arc::new(react))?;
         Ok(Self { state, server })
     }
 

@@ -14,21 +14,31 @@ pub(crate) fn boundary(content_type: &str) -> Option<&str> {
 /// Takes a form apart.
 pub(crate) fn payload(body: &[u8], boundary: &str) -> Result<Payload, &'static str> {
     let mut payload = Payload { json: Value::Object(serde_json::Map::new()), files: Vec::new() };
-    for part in parts(body, boundary)? {
-        let (head, content) = split_at(part, b"\r\n\r\n").ok_or("A part of the form has no head.")?;
-        let head = String::from_utf8_lossy(head);
-        let name = parameter(&head, "name").ok_or("A part of the form has no name.")?;
+    for (name, filename, content) in fields(body, boundary)? {
         if name == "payload_json" {
             payload.json = serde_json::from_slice(content).map_err(|_| "The request body contains invalid JSON.")?;
         } else if let Some(number) = name.strip_prefix("files[").and_then(|rest| rest.strip_suffix(']')) {
             let id = number.parse().map_err(|_| "A file of the form has no number.")?;
-            let filename = parameter(&head, "filename").ok_or("A file of the form has no name.")?;
+            let filename = filename.ok_or("A file of the form has no name.")?;
             payload.files.push(Attached { id, filename, content: content.to_vec() });
         } else {
             return Err("A part of the form is neither payload_json nor a file.");
         }
     }
     Ok(payload)
+}
+
+/// A field of a form: its name, the name of its file, and its content.
+type Field<'a> = (String, Option<String>, &'a [u8]);
+
+/// The fields of any form.
+pub(crate) fn fields<'a>(body: &'a [u8], boundary: &str) -> Result<Vec<Field<'a>>, &'static str> {
+    let field = |part| {
+        let (head, content) = split_at(part, b"\r\n\r\n").ok_or("A part of the form has no head.")?;
+        let head = String::from_utf8_lossy(head);
+        Ok((parameter(&head, "name").ok_or("A part of the form has no name.")?, parameter(&head, "filename"), content))
+    };
+    parts(body, boundary)?.into_iter().map(field).collect()
 }
 
 fn parts<'a>(body: &'a [u8], boundary: &str) -> Result<Vec<&'a [u8]>, &'static str> {

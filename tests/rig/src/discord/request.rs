@@ -12,7 +12,13 @@ pub(crate) struct Asked {
     pub(crate) path: String,
     pub(crate) query: String,
     pub(crate) content_type: String,
+    pub(crate) authorization: String,
     pub(crate) body: Vec<u8>,
+}
+
+/// The fields of a form or a query as a JSON object of texts.
+pub(crate) fn form_keys(form: &[u8]) -> Value {
+    url::form_urlencoded::parse(form).collect()
 }
 
 /// The payload of a request: the JSON and the files beside it.
@@ -42,6 +48,11 @@ pub(crate) enum Action {
 }
 
 impl Asked {
+    /// The fields of the query.
+    pub(crate) fn query_keys(&self) -> Value {
+        form_keys(self.query.as_bytes())
+    }
+
     /// The value of a flag in the query (`wait=true`).
     pub(crate) fn flag(&self, name: &str) -> bool {
         self.query.split('&').any(|pair| pair.split_once('=') == Some((name, "true")))

@@ -1,12 +1,12 @@
-//! The peer's sockets: plain and TLS, on a thread and a runtime of their own.
+//! The sockets of a fake server: plain and TLS, on a thread and a runtime of their own.
 
 #![expect(clippy::disallowed_methods, reason = "the peer lives in real time")]
 
 use std::convert::Infallible;
 use std::net::{IpAddr, SocketAddr};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::Arc;
 use std::thread::JoinHandle;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result};
 use bytes::Bytes;
@@ -24,8 +24,6 @@ use tokio_rustls::rustls::pki_types::PrivateKeyDer;
 
 use super::answer::{Answer, Reaction};
 use super::request::Asked;
-use super::state::State;
-use crate::wait::unix_now;
 
 /// The listeners; closed when dropped.
 #[derive(Debug)]
@@ -37,10 +35,11 @@ pub(crate) struct Server {
     thread: Option<JoinHandle<()>>,
 }
 
-type Shared = Arc<Mutex<State>>;
+/// Answers a request, given the time since the start.
+type Shared = Arc<dyn Fn(Duration, &Asked) -> Reaction + Send + Sync>;
 
 impl Server {
-    pub(crate) fn start(address: SocketAddr, state: &Shared) -> Result<Self> {
+    pub(crate) fn start(address: SocketAddr, state: Shared) -> Result<Self> {
         let (tls, ca_pem) = certificates(address.ip())?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().context("start a runtime")?;
         let listeners = runtime.block_on(async {
@@ -51,7 +50,6 @@ impl Server {
         let (plain_listener, secure_listener) = listeners.context("bind the peer's ports")?;
         let (plain, secure) = (plain_listener.local_addr()?, secure_listener.local_addr()?);
         let (stop, stopped) = oneshot::channel();
-        let state = Arc::clone(state);
         let thread = std::thread::spawn(move || {
             runtime.block_on(async {
                 tokio::select! {
@@ -143,10 +141,7 @@ async fn respond(
     started: Instant,
 ) -> Result<Response, std::io::Error> {
     let asked = read(request).await.map_err(std::io::Error::other)?;
-    #[expect(clippy::cast_precision_loss, reason = "seconds since 1970 are exact in a float for ages")]
-    let unix = unix_now() as f64;
-    let reaction = state.lock().unwrap_or_else(PoisonError::into_inner).react(started.elapsed(), unix, &asked);
-    match reaction {
+    match state(started.elapsed(), &asked) {
         Reaction::Answer(answer) => wire(answer),
         Reaction::Reset => {
             cutter.cut();
@@ -158,12 +153,13 @@ async fn respond(
 
 async fn read(request: hyper::Request<Incoming>) -> Result<Asked, hyper::Error> {
     let (head, body) = request.into_parts();
-    let content_type = head.headers.get("content-type").and_then(|value| value.to_str().ok()).unwrap_or_default();
+    let header = |name| head.headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default().to_owned();
     Ok(Asked {
         method: head.method.to_string(),
         path: head.uri.path().to_owned(),
         query: head.uri.query().unwrap_or_default().to_owned(),
-        content_type: content_type.to_owned(),
+        content_type: header("content-type"),
+        authorization: header("authorization"),
         body: body.collect().await?.to_bytes().to_vec(),
     })
 }

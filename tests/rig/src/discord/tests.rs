@@ -27,6 +27,7 @@ impl Bench {
             path: format!("{}{below}", self.state.first_path()),
             query: query.to_owned(),
             content_type: "application/json".to_owned(),
+            authorization: String::new(),
             body: body.to_string().into_bytes(),
         };
         self.state.react(self.now, 0.0, &asked)

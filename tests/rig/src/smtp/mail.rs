@@ -35,6 +35,15 @@ impl Mail {
         part(&self.raw, kind)
     }
 
+    /// The decoded text of the attached file of this name.
+    #[must_use]
+    pub fn file(&self, name: &str) -> Option<String> {
+        let at = self.raw.find(&format!("filename=\"{name}\""))?;
+        let start = self.raw[..at].rfind("\n--")? + 1;
+        let (marker, rest) = self.raw[start..].split_once('\n')?;
+        part(rest.split(marker).next()?, "")
+    }
+
     /// All text parts, decoded.
     #[must_use]
     pub fn everything(&self) -> String {
