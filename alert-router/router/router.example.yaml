@@ -70,6 +70,20 @@ ntfy:
     topic_url_file: /etc/gjallarhorn/ntfy-topic # https://ntfy.sh/TOPIC
     token_file: /etc/gjallarhorn/ntfy-token # only if the topic is protected
 
+slack:
+  team:
+    bot_token_file: /etc/gjallarhorn/slack-token # or, without `channel`: webhook_url_file
+    channel: "#alerts"
+    mentions:
+      critical: [channel]
+      warning: [U0123456789]
+
+telegram:
+  family:
+    bot_token_file: /etc/gjallarhorn/telegram-token
+    chat_id: "-1001234567890"
+    # thread_id: 7
+
 preview: true
 
 # As in Alertmanager: the first child that matches takes the alert, and further ones if it says `continue`.
@@ -126,6 +140,8 @@ partner:
 # senders: {}
 # discord: {}
 # ntfy: {}
+# slack: {}
+# telegram: {}
 # preview: true
 # routes: {}
 # timing:

@@ -3,7 +3,9 @@
 //! It has a read-only connection of its own, so it works with and without a running router. Every query uses an index and has a
 //! limit, so it is fast with a million alerts.
 
+pub mod episodes;
 pub mod history;
+pub mod reader;
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

@@ -15,6 +15,7 @@ pub mod endpoint;
 pub mod event_loop;
 pub mod families;
 mod frame;
+pub mod graph;
 pub mod journal;
 pub mod journal_rows;
 pub mod ledger;

@@ -29,3 +29,11 @@ pub fn is_host(name: &str) -> bool {
 pub fn is_this_machine(host: &str) -> bool {
     host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
+
+/// The host in the label `instance`.
+pub(crate) fn without_port(instance: &str) -> &str {
+    match instance.rsplit_once(':') {
+        Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => host,
+        _ => instance,
+    }
+}

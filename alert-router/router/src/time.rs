@@ -19,6 +19,11 @@ pub(crate) fn time_of_day(at: &Timestamp) -> String {
     formatted(at.0, "%H:%M")
 }
 
+/// `08:12` on the day of `now`, otherwise `Tue 3 Dec 08:12`.
+pub(crate) fn day_and_time(at: &Timestamp, now: &Timestamp) -> String {
+    formatted(at.0, if formatted(at.0, "%F") == formatted(now.0, "%F") { "%H:%M" } else { "%a %-d %b %H:%M" })
+}
+
 /// A local time in the format of `strftime`.
 #[must_use]
 pub fn formatted(at_ms: i64, format: &str) -> String {

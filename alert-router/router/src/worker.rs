@@ -2,15 +2,19 @@
 //!
 //! A worker asks the engine what its target should be sent, waits until the target's rate limits allow it, has the attempt
 //! written to the journal, sends it, and has the outcome written. What differs between the kinds of targets is the
-//! [`Transport`].
+//! [`Transport`]. The graph of a message follows it while nothing else is due.
+
+mod graphs;
 
 use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bytes::Bytes;
 use gjallarhorn_engine::{Draft, Event, Next, Notification, Outcome, TargetName};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
+use tokio::time::Instant;
 use tracing::{info, warn};
 
 use crate::event_loop::EventSender;
@@ -19,9 +23,15 @@ use crate::journal::load::StoredRateLimit;
 use crate::journal::rows::{kind_words, outcome_words};
 use crate::secrets::Credentials;
 use crate::shared::Shared;
+use graphs::Waiting;
+pub use graphs::{Draw, Graph, Posted};
 
 /// How often to look for something more important while a notification waits for the target's rate limits.
 const LOOK_AGAIN: Duration = Duration::from_secs(1);
+/// A graph is sent after this time without a request, so that it takes nothing from a burst of notifications.
+const QUIET: Duration = Duration::from_secs(2);
+/// How often to look whether a graph can be sent.
+const LOOK_FOR_GRAPH: Duration = Duration::from_millis(250);
 
 /// How notifications reach one target.
 pub trait Transport: std::marker::Send + 'static {
@@ -38,6 +48,35 @@ pub trait Transport: std::marker::Send + 'static {
     /// Sends a notification. The transport has a timeout of its own.
     fn send(&mut self, notification: &Notification, draft: Draft)
     -> impl Future<Output = Delivery> + std::marker::Send;
+
+    /// Whether graphs should be drawn for its messages.
+    fn shows_graphs(&self) -> bool {
+        false
+    }
+
+    /// Sends a notification whose graph is being drawn, without waiting for it. If it leaves the graph, [`Transport::add_graph`] follows.
+    fn send_with_graph(
+        &mut self,
+        notification: &Notification,
+        draft: Draft,
+        _graph: &mut Option<Graph>,
+    ) -> impl Future<Output = Delivery> + std::marker::Send {
+        self.send(notification, draft)
+    }
+
+    /// Whether a graph for this message can be sent now, and the rate limits leave room for notifications after it.
+    fn has_room_for_graph(&self, _message: &Posted) -> bool {
+        false
+    }
+
+    /// Adds a PNG to a message. It is not tried again, and is cancelled when a notification becomes due.
+    fn add_graph(
+        &mut self,
+        _message: &Posted,
+        _png: Bytes,
+    ) -> impl Future<Output = Result<(), Outcome>> + std::marker::Send {
+        std::future::ready(Ok(()))
+    }
 }
 
 /// The result of an attempt.
@@ -64,6 +103,7 @@ pub struct Workers {
     pub credentials: Credentials,
     /// Rate limits that were announced to an earlier process.
     pub rate_limits: Vec<StoredRateLimit>,
+    draw: Option<Draw>,
     events: EventSender,
     stop: watch::Sender<bool>,
     running: JoinSet<()>,
@@ -79,14 +119,22 @@ impl Workers {
         rate_limits: Vec<StoredRateLimit>,
     ) -> Self {
         let (stop, _) = watch::channel(false);
-        Workers { shared, credentials, rate_limits, events, stop, running: JoinSet::new() }
+        Workers { shared, credentials, rate_limits, draw: None, events, stop, running: JoinSet::new() }
+    }
+
+    /// Gives graphs to the messages of the workers that are started from now on.
+    pub fn draw_with(&mut self, draw: Option<Draw>) {
+        self.draw = draw;
     }
 
     /// Starts the worker of the target `name`.
     pub fn start(&mut self, name: &str, transport: impl Transport) {
         self.shared.metrics.expect_target(name);
         let target = TargetName(name.to_owned());
-        let worker = Worker { target, transport, shared: self.shared.clone(), events: self.events.clone() };
+        let (shared, events) = (self.shared.clone(), self.events.clone());
+        let draw = self.draw.clone().filter(|_| transport.shows_graphs());
+        let worker =
+            Worker { target, transport, shared, events, draw, graphs: Waiting::default(), sent_at: Instant::now() };
         self.running.spawn(worker.run(self.stop.subscribe()));
     }
 
@@ -103,6 +151,10 @@ struct Worker<T> {
     transport: T,
     shared: Arc<Shared>,
     events: EventSender,
+    draw: Option<Draw>,
+    graphs: Waiting,
+    /// When the last request ended.
+    sent_at: Instant,
 }
 
 impl<T: Transport> Worker<T> {
@@ -125,19 +177,49 @@ impl<T: Transport> Worker<T> {
                 Next::Idle => Pause::Change,
             };
             tokio::select! {
-                () = pause.over(&mut changed) => {}
+                () = self.rest(pause, &mut changed) => {}
                 () = stop_requested(&mut stopped) => return,
             }
         }
     }
 
+    /// Waits, or sends a graph in the meantime.
+    async fn rest(&mut self, pause: Pause, changed: &mut watch::Receiver<u64>) {
+        if self.graphs.is_empty() || matches!(pause, Pause::For(_)) {
+            return pause.over(changed).await;
+        }
+        let is_quiet = self.sent_at.elapsed() >= QUIET;
+        let Some((message, png)) = self.graphs.take(|message| is_quiet && self.transport.has_room_for_graph(message))
+        else {
+            let _ = tokio::time::timeout(LOOK_FOR_GRAPH, pause.over(changed)).await;
+            return;
+        };
+        let failure = tokio::select! {
+            sent = self.transport.add_graph(&message, png) => sent.err().map(|outcome| outcome_words(&outcome).1),
+            () = until_due(&self.shared, &self.target, changed) => Some("a notification came first".to_owned()),
+        };
+        self.sent_at = Instant::now();
+        if let Some(reason) = failure {
+            info!(target_name = %self.target, reason, "graph not sent");
+        }
+    }
+
     async fn send(&mut self, notification: &Notification) {
+        let mut graph = self.draw.as_ref().and_then(|Draw(draw)| {
+            let subject = self.shared.engine().graph_subject(notification)?;
+            draw(&subject)
+        });
         let started = Event::Started { notification: Box::new(notification.clone()) };
         if self.events.submit(started, Vec::new()).await.is_err() {
             return;
         }
         let draft = self.shared.draft(notification);
-        let Delivery { outcome, rows } = self.transport.send(notification, draft).await;
+        let line = draft.line().to_owned();
+        let Delivery { outcome, rows } = self.transport.send_with_graph(notification, draft, &mut graph).await;
+        self.sent_at = Instant::now();
+        if let (Outcome::Delivered { remote_id: Some(id), .. }, Some(graph)) = (&outcome, graph) {
+            self.graphs.add(Posted { id: id.clone(), line }, graph);
+        }
         self.log(notification, &outcome);
         let answered = Event::Answered { attempt: notification.attempt.clone(), outcome };
         let _ = self.events.submit(answered, rows).await;
@@ -152,6 +234,19 @@ impl<T: Transport> Worker<T> {
         } else {
             warn!(target_name = %self.target, kind, outcome = word, reason, "notification not sent");
         }
+    }
+}
+
+/// Waits until a target has a notification to send.
+async fn until_due(shared: &Shared, target: &TargetName, changed: &mut watch::Receiver<u64>) {
+    loop {
+        changed.borrow_and_update();
+        let pause = match shared.next(target, false) {
+            Next::Notification(_) => return,
+            Next::WaitUntil(at) => Pause::ForOrChange(at.since(shared.clock.now())),
+            Next::Idle => Pause::Change,
+        };
+        pause.over(changed).await;
     }
 }
 

@@ -12,6 +12,8 @@ use std::time::{Duration, Instant};
 
 use tempfile::TempDir;
 
+#[path = "serve/alert_page.rs"]
+mod alert_page;
 #[path = "serve/guards.rs"]
 mod guards;
 #[path = "serve/hostile.rs"]
@@ -366,5 +368,5 @@ fn runbooks_are_served_and_messages_lead_there() {
     let url = "/runbooks/ZfsPoolDegraded";
     let alert = webhook("Tank").replace("\"summary\"", &format!("\"runbook_url\": \"{url}\", \"summary\""));
     assert_eq!(router.ask("POST", "/v1/alertmanager", &alert).0, 200);
-    router.until("/preview", "http://pi.lan:19193/runbooks/ZfsPoolDegraded");
+    router.until("/preview", "http://pi.lan:19193/act/example#runbook");
 }

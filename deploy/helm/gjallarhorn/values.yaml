@@ -67,7 +67,7 @@ backup:
     requests: {cpu: 10m, memory: 24Mi}
     limits: {memory: 128Mi}
 
-# Receives alerts from Alertmanager and sends them to Discord, mail and ntfy.
+# Receives alerts from Alertmanager and sends them to Discord, mail, ntfy, Slack and Telegram.
 router:
   enabled: true
   # Yours, such as Europe/Berlin. With it, warnings wait from 22:00 to 07:00. Without it, they ring at night too, and times are in UTC.

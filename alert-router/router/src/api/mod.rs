@@ -59,6 +59,14 @@ impl Api {
         self.client.send(self.request(Method::POST, path)?.header("content-type", "application/json")?.body(json)).await
     }
 
+    /// Deletes what is at a path.
+    ///
+    /// # Errors
+    /// No response arrives.
+    pub async fn delete(&self, path: &str) -> Result<Response, Error> {
+        self.client.send(self.request(Method::DELETE, path)?).await
+    }
+
     fn request(&self, method: Method, path: &str) -> Result<Request, Error> {
         let request = Request::new(method, &format!("{}{path}", self.url))?;
         match self.authorization() {

@@ -3,6 +3,7 @@
 use gjallarhorn_client::Error;
 use gjallarhorn_engine::Labels;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use url::form_urlencoded::Serializer;
 
 use super::Api;
@@ -16,14 +17,38 @@ pub struct Series {
     pub value: (f64, String),
 }
 
-#[derive(Deserialize)]
-struct Response {
-    data: Data,
+/// A series in the response to a range query.
+#[derive(Clone, Debug, PartialEq, Deserialize)]
+pub struct Range {
+    /// Its labels.
+    pub metric: Labels,
+    /// The times and values. A step without data is left out.
+    pub values: Vec<(f64, String)>,
+}
+
+impl Range {
+    /// The value at `start` and after each of `steps` steps of `step` seconds; `None` where there is no finite one.
+    #[must_use]
+    pub fn at_steps(&self, start: i64, step: i64, steps: i64) -> Vec<Option<f64>> {
+        let mut values = vec![None; usize::try_from(steps + 1).unwrap_or(0)];
+        for (time, value) in &self.values {
+            let at = ((time - start as f64) / step as f64).round();
+            if let Some(place) = values.get_mut(at as usize).filter(|_| at >= 0.0) {
+                *place = value.parse().ok().filter(|value: &f64| value.is_finite());
+            }
+        }
+        values
+    }
 }
 
 #[derive(Deserialize)]
-struct Data {
-    result: Vec<Series>,
+struct Response<T> {
+    data: Data<T>,
+}
+
+#[derive(Deserialize)]
+struct Data<T> {
+    result: Vec<T>,
 }
 
 /// The series of an instant query.
@@ -31,14 +56,35 @@ struct Data {
 /// # Errors
 /// Why there are none, in a few words.
 pub async fn query(server: &Api, query: &str) -> Result<Vec<Series>, String> {
+    ask(server, "query", &[("query", query)]).await
+}
+
+/// The series of a query at `start` and after each of `steps` steps of `step` seconds.
+///
+/// # Errors
+/// Why there are none, in a few words.
+pub async fn range(server: &Api, query: &str, start: i64, step: i64, steps: i64) -> Result<Vec<Range>, String> {
+    let [start, end, step] = [start, start + step * steps, step].map(|seconds| seconds.to_string());
+    ask(server, "query_range", &[("query", query), ("start", &start), ("end", &end), ("step", &step)]).await
+}
+
+async fn ask<T: DeserializeOwned>(server: &Api, path: &str, keys: &[(&str, &str)]) -> Result<Vec<T>, String> {
     let word = |error: Error| error.kind.word().replace('_', " ");
-    let query = Serializer::new(String::new()).append_pair("query", query).finish();
-    let response = server.get(&format!("/api/v1/query?{query}")).await.map_err(word)?;
+    let query = Serializer::new(String::new()).extend_pairs(keys).finish();
+    let response = server.get(&format!("/api/v1/{path}?{query}")).await.map_err(word)?;
     match response.status {
         200 => {}
         status @ (401 | 403) => return Err(format!("status {status}, see prometheus_access")),
         status => return Err(format!("status {status}")),
     }
-    let response: Response = serde_json::from_slice(&response.body).map_err(|_| "not its API".to_owned())?;
+    read(&response.body)
+}
+
+/// The series in the body of a response.
+///
+/// # Errors
+/// It is not such a body.
+pub fn read<T: DeserializeOwned>(body: &[u8]) -> Result<Vec<T>, String> {
+    let response: Response<T> = serde_json::from_slice(body).map_err(|_| "not its API".to_owned())?;
     Ok(response.data.result)
 }

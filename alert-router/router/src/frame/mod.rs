@@ -1,7 +1,7 @@
 //! What all HTML pages share: the style, the menu, and the frame around a page.
 
 use askama::Template;
-use gjallarhorn_engine::Action;
+use gjallarhorn_engine::{Action, ActionLinks};
 
 /// The style of all pages; a test keeps it free of anything that would load.
 const STYLE: &str = include_str!("style.css");
@@ -37,15 +37,15 @@ pub fn frame(title: &str, here: &str, refresh: Option<&str>, body: &str) -> Stri
 /// `html` with links that do nothing in place of the signed ones.
 #[must_use]
 pub(crate) fn without_signatures(html: &str) -> String {
-    let unsigned = |html: String, action: Action| {
-        let start = format!("{ACTIONS_PATH}/{}/", action.word());
+    let unsigned = |html: String, word: &str| {
+        let start = format!("{ACTIONS_PATH}/{word}/");
         let mut parts = html.split(&start);
         let first = parts.next().unwrap_or_default();
         let rest =
             parts.map(|part| part.trim_start_matches(|letter: char| letter.is_ascii_alphanumeric() || letter == '/'));
         std::iter::once(first).chain(rest).collect::<Vec<_>>().join(EXAMPLE)
     };
-    Action::WITH_CLOSE.into_iter().fold(html.to_owned(), unsigned)
+    Action::WITH_CLOSE.map(Action::word).into_iter().chain([ActionLinks::PAGE_WORD]).fold(html.to_owned(), unsigned)
 }
 
 /// A length of time in the fewest words: `4 s`, `12 min`, `3 h`.

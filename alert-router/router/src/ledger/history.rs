@@ -11,7 +11,7 @@ use crate::names::PREVIEW;
 use crate::time::{formatted, span};
 
 /// The newest rows that are looked through for one answer: months of a home, or a storm.
-const LOOKED_THROUGH: i64 = 100_000;
+pub(super) const LOOKED_THROUGH: i64 = 100_000;
 /// The most messages that are listed for one episode.
 const MESSAGES: i64 = 10;
 /// How many of the most frequent alerts are listed.
@@ -80,42 +80,65 @@ pub struct Frequent {
 /// [`LedgerError`].
 pub fn episodes(directory: &Path, before: i64, most: usize) -> Result<Vec<Episode>, LedgerError> {
     let connection = open(directory)?;
-    let sql = format!(
-        "SELECT seq, at_ms, grp, reason FROM
-         (SELECT * FROM decision WHERE seq < ?1 ORDER BY seq DESC LIMIT {LOOKED_THROUGH}) WHERE what = 'Opened' LIMIT ?2"
-    );
-    let most = i64::try_from(most).unwrap_or(i64::MAX);
-    let row = |row: &Row<'_>| Ok((row.get(0)?, row.get(1)?, row.get(2)?, row.get(3)?));
-    let found: Vec<(i64, i64, String, String)> =
-        connection.prepare(&sql)?.query_map([before, most], row)?.collect::<Result<_, _>>()?;
-    let episode = |(seq, at_ms, group, reason): (i64, i64, String, String)| {
-        let next = next(&connection, &group, seq)?;
-        let alerts = alerts(&connection, seq)?;
-        // Older versions did not write what began.
-        let text = reason.split_once(" begins: ").map(|(_, text)| text.to_owned());
-        let (standing, since_ms) = standing(&connection, &group, seq, next)?;
+    let found = Opened::newest(&connection, before, most)?;
+    Ok(found.iter().map(|opened| opened.episode(&connection)).collect::<Result<_, _>>()?)
+}
+
+/// The decision that began an episode.
+pub(super) struct Opened {
+    pub(super) seq: i64,
+    pub(super) at_ms: i64,
+    pub(super) group: String,
+    /// `episode 3 begins: odin: pool tank DEGRADED`.
+    pub(super) reason: String,
+}
+
+impl Opened {
+    /// Reads the columns `seq, at_ms, grp, reason`.
+    pub(super) fn read(row: &Row<'_>) -> rusqlite::Result<Opened> {
+        Ok(Opened { seq: row.get(0)?, at_ms: row.get(1)?, group: row.get(2)?, reason: row.get(3)? })
+    }
+
+    /// The newest before event `before`.
+    pub(super) fn newest(connection: &Connection, before: i64, most: usize) -> rusqlite::Result<Vec<Opened>> {
+        let sql = format!(
+            "SELECT seq, at_ms, grp, reason FROM
+             (SELECT * FROM decision WHERE seq < ?1 ORDER BY seq DESC LIMIT {LOOKED_THROUGH}) WHERE what = 'Opened' LIMIT ?2"
+        );
+        connection.prepare(&sql)?.query_map([before, i64::try_from(most).unwrap_or(i64::MAX)], Opened::read)?.collect()
+    }
+
+    /// What began. Older versions did not write it.
+    pub(super) fn text(&self) -> Option<&str> {
+        self.reason.split_once(" begins: ").map(|(_, text)| text)
+    }
+
+    pub(super) fn episode(&self, connection: &Connection) -> rusqlite::Result<Episode> {
+        let (seq, group) = (self.seq, &self.group);
+        let next = next(connection, group, seq)?;
+        let alerts = alerts(connection, seq)?;
+        let (standing, since_ms) = standing(connection, group, seq, next)?;
         Ok(Episode {
             seq,
-            at_ms,
+            at_ms: self.at_ms,
             ended_ms: (!matches!(standing, Standing::Firing | Standing::Unknown)).then_some(since_ms),
             standing,
-            gaps: gaps(&connection, &group, seq, next)?,
-            text: text.unwrap_or_else(|| alerts.iter().cloned().collect::<Vec<_>>().join(", ")),
+            gaps: gaps(connection, group, seq, next)?,
+            text: self.text().map_or_else(|| alerts.iter().cloned().collect::<Vec<_>>().join(", "), str::to_owned),
             alerts,
-            messages: messages(&connection, &group, seq, next)?,
+            messages: messages(connection, group, seq, next)?,
         })
-    };
-    found.into_iter().map(episode).collect()
+    }
 }
 
 /// The event that begins the next episode of a group.
-fn next(connection: &Connection, group: &str, seq: i64) -> rusqlite::Result<i64> {
+pub(super) fn next(connection: &Connection, group: &str, seq: i64) -> rusqlite::Result<i64> {
     let sql = "SELECT COALESCE(MIN(seq), ?3) FROM decision WHERE grp = ?1 AND seq > ?2 AND what = 'Opened'";
     connection.prepare_cached(sql)?.query_row((group, seq, i64::MAX), |row| row.get(0))
 }
 
 /// How the episode stands, and since when.
-fn standing(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<(Standing, i64)> {
+pub(super) fn standing(connection: &Connection, group: &str, seq: i64, next: i64) -> rusqlite::Result<(Standing, i64)> {
     let sql = format!(
         "SELECT what, at_ms FROM decision
          WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what IN {TURNS} ORDER BY seq DESC, n DESC LIMIT 2"

@@ -3,13 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, ensure};
-use gjallarhorn_engine::{Action, ActionLinks, Event, FiringGroup, GroupId, Suppression, Timestamp};
+use gjallarhorn_engine::{Action, ActionLinks, Event, FiringGroup, GroupId, Suppression};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
 
 use super::notice::Notice;
 use super::signed::{self, Key};
-use super::{ago, close};
+use super::{ago, close, silences};
 use crate::api::alertmanager::Alertmanagers;
 use crate::event_loop::EventSender;
 use crate::frame::EXAMPLE;
@@ -19,8 +18,6 @@ pub use crate::frame::ACTIONS_PATH as PATH;
 
 /// How long a silence lasts; the label of the link says so too.
 const SILENCE: Duration = Duration::from_secs(4 * 3600);
-/// The most silences that one link makes.
-const MAX_SILENCES: usize = 100;
 
 /// How the engine makes the links; `external_url` is where phones reach the router.
 #[must_use]
@@ -70,7 +67,9 @@ impl Actions {
                     Action::Acknowledge => {
                         "The message will show that somebody is on it. There are no reminders for a day."
                     }
-                    Action::Silence => "Alertmanager sends nothing about this for 4 hours.",
+                    Action::Silence => {
+                        "Alertmanager sends nothing about this for 4 hours. For a day or a week, and to undo it, press Details in the message."
+                    }
                 };
                 answer(200, wish.action.label(), &Notice { button: Some(label), ..Notice::new(&group.line, effect) })
             }
@@ -112,34 +111,12 @@ impl Actions {
             return answer(200, "Silenced", &Notice::new(&text, ""));
         }
         let until = now.after(SILENCE);
-        if let Err(error) = self.silence_in_alertmanager(group, until).await {
+        let alerts = self.shared.engine().firing_labels(&group.id);
+        if let Err(error) = silences::make(self.alertmanagers.as_ref(), alerts, until).await {
             return answer(502, "Not silenced", &Notice::new("This was not silenced", &format!("{error:#}")));
         }
         let event = Event::Suppressed { group: group.id.clone(), suppression: Some(Suppression::Silenced(until)) };
         self.submit(event, answer(200, "Silenced", &Notice::new("Silenced for 4 hours", ""))).await
-    }
-
-    /// One silence for each alert. The labels that they share would also match alerts that nobody has seen.
-    async fn silence_in_alertmanager(&self, group: &FiringGroup, until: Timestamp) -> Result<()> {
-        let alertmanagers =
-            self.alertmanagers.as_ref().context("`alertmanagers` is missing in the router's configuration")?;
-        let known = alertmanagers.ask_any().await?;
-        let mut alerts = self.shared.engine().firing_labels(&group.id);
-        alerts.retain(|labels| known.has(labels));
-        let count = alerts.len();
-        ensure!(
-            count > 0,
-            "Alertmanager does not have this alert. If Grafana or another program sent it, silence it there"
-        );
-        ensure!(count <= MAX_SILENCES, "These are {count} alerts. Make one silence for them in Alertmanager");
-        for (done, labels) in alerts.iter().enumerate() {
-            let id = alertmanagers
-                .silence(labels, until)
-                .await
-                .with_context(|| format!("{done} of {count} alerts are silenced"))?;
-            tracing::info!(id, group = group.id.0, "silenced in Alertmanager");
-        }
-        Ok(())
     }
 
     async fn submit(&self, event: Event, done: Answer) -> Answer {
@@ -152,7 +129,7 @@ impl Actions {
     /// The group of a valid link, if it still fires; otherwise a page that says why nothing can be done.
     fn group(&self, head: &Head) -> Result<(Wish, FiringGroup), Answer> {
         if head.path() == EXAMPLE {
-            let text = &Notice::new("This button works only in the message", "Press it in Discord, the mail or ntfy.");
+            let text = &Notice::new("This button works only in the message", "Press it in the message on your phone.");
             return Err(answer(403, "Only an example", text));
         }
         let Some(wish) = self.parse(head.path()) else {

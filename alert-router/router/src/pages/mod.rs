@@ -6,6 +6,7 @@
 
 pub mod access;
 pub mod actions;
+pub mod alert;
 pub mod close;
 pub mod history;
 pub mod hosts;
@@ -16,6 +17,7 @@ pub mod problems;
 pub mod runbooks;
 mod senders;
 pub mod signed;
+mod silences;
 pub mod status;
 pub mod wall;
 

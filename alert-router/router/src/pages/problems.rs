@@ -6,10 +6,13 @@ use std::collections::BTreeMap;
 use gjallarhorn_engine::{FiringGroup, GroupId, Severity, Suppression, Timestamp};
 
 use super::ago;
-use crate::time::time_of_day;
+use crate::time::day_and_time;
 
 /// The most consequences that are listed under a cause.
 const MAX_LISTED: usize = 5;
+
+/// The path of the pages of alerts. The group and the number of its episode follow.
+pub const ALERT_PATH: &str = "/alert";
 
 /// One thing that is wrong, or not known.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +69,8 @@ pub fn problems(mut groups: Vec<FiringGroup>) -> Vec<Problem> {
     problems
 }
 
-fn without_advice(mut group: FiringGroup) -> FiringGroup {
+/// The group with only the first sentence of its line.
+pub(super) fn without_advice(mut group: FiringGroup) -> FiringGroup {
     group.line.truncate(group.line.find(". ").unwrap_or(group.line.len()));
     group
 }
@@ -77,9 +81,16 @@ pub fn without_mark(group: &FiringGroup) -> &str {
     group.line.split_once(' ').map_or(&group.line, |(_, line)| line)
 }
 
+/// The path of the page of a group.
+#[must_use]
+pub fn page_path(group: &FiringGroup) -> String {
+    format!("{ALERT_PATH}/{}/{}", group.id, group.episode)
+}
+
 /// `12 min`, and whether a person works on the alert or its host.
 pub(super) fn facts_about(alert: &FiringGroup, &now: &Timestamp) -> String {
-    let until = |what: &str, until: Timestamp| (until > now).then(|| format!(", {what} until {}", time_of_day(&until)));
+    let until =
+        |what: &str, until: Timestamp| (until > now).then(|| format!(", {what} until {}", day_and_time(&until, &now)));
     let maintenance = alert.maintenance_until.and_then(|end| until("maintenance", end));
     let suppressed = alert.suppression.and_then(|suppression| match suppression {
         Suppression::Silenced(end) => until("silenced", end),

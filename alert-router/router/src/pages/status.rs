@@ -6,7 +6,7 @@ use askama::Template;
 use gjallarhorn_engine::{TargetName, TargetStatus, Timestamp};
 use gjallarhorn_service::http::Head;
 
-use super::problems::{Problem, facts_about};
+use super::problems::{Problem, facts_about, page_path};
 use super::{AGAIN, ago, close, frame, senders};
 use crate::shared::{JournalState, Shared};
 

@@ -5,7 +5,6 @@
 
 pub mod boot;
 pub mod compare;
-pub mod from_ledger;
 pub mod heartbeat;
 pub mod metrics_page;
 pub mod reload;
@@ -28,11 +27,14 @@ use crate::auth::Authentication;
 use crate::config::Config;
 use crate::endpoint::{self, DeliveryIds, WebhookEndpoint};
 use crate::event_loop::{EventLoop, EventSender};
+use crate::graph::Graphs;
 use crate::journal::Writer;
 use crate::ledger::LedgerError;
+use crate::ledger::reader::LedgerReader;
 use crate::pages::Controls;
 use crate::pages::access::Access;
 use crate::pages::actions::Actions;
+use crate::pages::alert::AlertPages;
 use crate::pages::login::Login;
 use crate::pages::signed::Key;
 use crate::pages::wall::prometheus::Prometheus;
@@ -41,7 +43,9 @@ use crate::shared::Shared;
 use crate::targets::preview;
 use crate::worker::Workers;
 use crate::{ledger, pages, partner};
-use from_ledger::LedgerReader;
+
+/// The released path of [`ledger::reader`].
+pub use crate::ledger::reader as from_ledger;
 
 /// How long notifications in flight may take to be answered while the router shuts down.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
@@ -78,6 +82,8 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     let event_loop = tokio::spawn(event_loop.run(stopped));
 
     let mut workers = Workers::new(shared.clone(), events.clone(), credentials.clone(), booted.rate_limits);
+    let graphs = Graphs::of(&config, &credentials, &shared).context("prometheus")?;
+    workers.draw_with(graphs.clone().map(Graphs::for_messages));
     config.sections().into_iter().try_for_each(|section| section.start(&mut workers))?;
     // These have nothing to finish: they are aborted at the end.
     let mut others = JoinSet::new();
@@ -102,10 +108,11 @@ pub async fn run(prepared: Prepared) -> Result<()> {
         authentication: endpoint.authentication.clone(),
         shared: shared.clone(),
     });
-    let site = read_only_site(&shared, &secrets, config.state_dir.clone(), endpoint).route(for_partner);
+    let ledger = LedgerReader::new(config.state_dir.clone(), shared.clone(), secrets.clone());
+    let site = read_only_site(&shared, &secrets, &ledger, endpoint).route(for_partner);
     let site = site.route(pages::wall::route(&shared, &secrets, &prometheus));
     let controls = Arc::new(Controls { access, shared: shared.clone(), events: events.clone(), prometheus });
-    let site = with_controls(site, &controls, alertmanagers);
+    let site = with_controls(site, AlertPages { controls, ledger, alertmanagers, graphs, secrets: secrets.clone() });
     let reloader = reload::reloader(source, config, shared, events.clone(), secrets);
     let served = Program::new(site, listeners).web_config(web_config).reload(reloader).run().await;
 
@@ -137,9 +144,11 @@ fn endpoint(
 }
 
 /// Adds all routes that mute alerts, and guards the reload.
-fn with_controls(mut site: Site, controls: &Arc<Controls>, alertmanagers: Option<Alertmanagers>) -> Site {
+fn with_controls(mut site: Site, alerts: AlertPages) -> Site {
+    let (controls, alertmanagers) = (&alerts.controls.clone(), alerts.alertmanagers.clone());
     let Controls { access, shared, events, .. } = &**controls;
-    let mut routes = vec![endpoint::maintenance::guarded(controls)];
+    let mut routes = vec![endpoint::maintenance::guarded(controls), pages::history::route(controls, &alerts.ledger)];
+    routes.extend(alerts.routes());
     routes.extend(Login::routes(access));
     routes.extend(pages::close::routes(controls));
     if let Some(key) = access.key.clone() {
@@ -157,24 +166,25 @@ fn with_controls(mut site: Site, controls: &Arc<Controls>, alertmanagers: Option
 #[must_use]
 pub fn site(shared: &Arc<Shared>, secrets: &Arc<Secrets>, state_dir: PathBuf, endpoint: Arc<WebhookEndpoint>) -> Site {
     let maintenance = endpoint::maintenance::route(&endpoint);
-    read_only_site(shared, secrets, state_dir, endpoint).route(maintenance)
+    let ledger = LedgerReader::new(state_dir, shared.clone(), secrets.clone());
+    let history = ledger.route("/history", pages::history::page, pages::answer);
+    read_only_site(shared, secrets, &ledger, endpoint).route(maintenance).route(history)
 }
 
 /// The webhook endpoint, and the pages that change nothing.
 fn read_only_site(
     shared: &Arc<Shared>,
     secrets: &Arc<Secrets>,
-    state_dir: PathBuf,
+    ledger: &Arc<LedgerReader>,
     endpoint: Arc<WebhookEndpoint>,
 ) -> Site {
     let about = About {
         name: "gjallarhorn-router",
         version: env!("CARGO_PKG_VERSION"),
-        about: "Sends alerts to Discord, mail and ntfy without losing one.",
+        about: "Sends alerts to Discord, mail, ntfy, Slack and Telegram without losing one.",
     };
     let health = Health::new(env!("CARGO_PKG_VERSION"));
     let (metrics, ready, prefix) = (shared.clone(), shared.clone(), shared.clone());
-    let ledger = LedgerReader::new(state_dir, shared.clone(), secrets.clone());
     Site::new(about)
         .metrics(page(move || metrics_page::page(&metrics, &health)))
         .ready(Arc::new(move || ready.journal().failing.map_or(Ok(()), |reason| Err(format!("journal: {reason}")))))
@@ -184,7 +194,6 @@ fn read_only_site(
         .route(shown("/", shared, secrets, pages::status::page))
         .route(shown("/preview", shared, secrets, preview::page::page))
         .route(pages::runbooks::route())
-        .route(ledger.route("/history", pages::history::page, pages::answer))
         .route(ledger.route("/v1/ledger", since, |json| Answer::json(200, json)))
 }
 

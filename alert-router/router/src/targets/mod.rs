@@ -4,6 +4,8 @@
 //! The engine knows what a target can do ([`gjallarhorn_engine::Capabilities`]), not of which kind it is. To add a kind, write a
 //! folder whose section implements [`Section`] and [`setup::Kind`], and name it in this file.
 
+mod chat;
+mod form;
 mod section;
 pub mod setup;
 
@@ -13,6 +15,8 @@ pub mod discord;
 pub mod mail;
 pub mod ntfy;
 pub mod preview;
+pub mod slack;
+pub mod telegram;
 
 /// Calls the macro `$then` with all kinds, in the order in which `setup` asks for them: the key in the configuration, and the type
 /// of its section.
@@ -22,6 +26,8 @@ macro_rules! with_kinds {
             discord: BTreeMap<String, targets::discord::Discord>,
             mail: Option<targets::mail::Mail>,
             ntfy: BTreeMap<String, targets::ntfy::Ntfy>,
+            slack: BTreeMap<String, targets::slack::Slack>,
+            telegram: BTreeMap<String, targets::telegram::Telegram>,
             preview: targets::preview::Preview,
         }
     };

@@ -1,10 +1,11 @@
 //! What the running router, `check` and `send-test` need of a kind of target.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::pin::Pin;
 
 use anyhow::{Result, bail};
-use gjallarhorn_engine::{Importance, Outcome, Preview, PushMessage, Severity, Target};
+use gjallarhorn_engine::{ChatMessage, Importance, Outcome, Preview, PushMessage, Severity, Span, Target};
 use gjallarhorn_service::secret::SecretFile;
 
 use crate::secrets::Credentials;
@@ -81,6 +82,29 @@ impl TestMessage {
         let (title, text) = (format!("🧪 {}", self.message.line), "This is a test.".to_owned());
         PushMessage { title, text, importance, ..PushMessage::default() }
     }
+
+    /// The test as the message of a chat service.
+    #[must_use]
+    pub fn chat(&self) -> ChatMessage {
+        let (PushMessage { title: line, text, .. }, silent) = (self.push(), self.severity == Severity::Info);
+        let (paragraphs, announces) = (vec![vec![Span::Plain(text)]], (!silent).then_some(self.severity));
+        ChatMessage { line, paragraphs, silent, announces, ..ChatMessage::default() }
+    }
+}
+
+/// [`Section::check`] for the section `key` with named targets.
+pub(super) fn check_each<'a, T>(
+    key: &'a str,
+    targets: &'a BTreeMap<String, T>,
+    check: impl AsyncFn(&T) -> Result<String> + 'a,
+) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
+    Box::pin(async move {
+        let mut checked = Vec::new();
+        for (name, target) in targets {
+            checked.push((format!("{key} {name}"), check(target).await));
+        }
+        checked
+    })
 }
 
 /// The result of a test message that had this outcome.

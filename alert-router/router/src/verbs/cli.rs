@@ -40,7 +40,7 @@ Files:
 
 Exit codes: 0 done, 1 something failed, 2 wrong flags or a bad configuration file.";
 
-/// Receives alerts from Alertmanager and sends them to Discord, by mail and to ntfy, without losing one.
+/// Receives alerts from Alertmanager and sends them to Discord, mail, ntfy, Slack and Telegram, without losing one.
 #[derive(Debug, Parser)]
 #[command(name = "gjallarhorn-router", version = VERSION, after_help = EXAMPLES, max_term_width = 100)]
 pub struct Cli {

@@ -22,7 +22,7 @@ const PAUSE: Duration = Duration::from_secs(2);
 
 const QUESTION: &str = "\
 Did it ring? The critical one must make a sound on a locked phone, the warning a notification, the info nothing.
-If it did not: set the channel to \"All messages\" or mention a role, and note that Discord holds pushes back while you
+If it did not: set the channel to \"All messages\" or mention a role, and note that Discord and Slack hold pushes back while you
 are active on a desktop.
 ";
 
@@ -57,7 +57,9 @@ fn no_target(file: Option<&Path>) -> String {
         Some(file) => format!("{} names no target", file.display()),
         None => format!("there is no {DEFAULT_FILE}, and --config names no other file"),
     };
-    format!("Nothing was sent: {why}.\nTo set up Discord, mail or ntfy, run: sudo gjallarhorn-router setup\n")
+    format!(
+        "Nothing was sent: {why}.\nTo set up Discord, mail, ntfy, Slack or Telegram, run: sudo gjallarhorn-router setup\n"
+    )
 }
 
 /// Sends a message of each severity to the `wanted` targets, or to all. Returns how many were not delivered.

@@ -71,8 +71,14 @@ fn no_page_shows_a_signed_link_and_an_open_router_warns() {
     assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, &webhook("Tank")).0, 200);
     router.until("/preview", "I&#39;m on it");
     router.until("/v1/ledger", "attempt preview/1:");
-    for path in ["/", "/wall", "/history", "/preview", "/maintenance", "/v1/ledger"] {
+    let group = between(&router.ask("GET", "/", "").1, "href=\"/alert/", &['"']).concat();
+    let key = gjallarhorn_router::pages::signed::Key::read(&router.state()).expect("the key of links");
+    let signed = format!("open/{group}/99999999999");
+    let (alert, signed) = (format!("/alert/{group}"), format!("/act/{signed}/{}", key.sign(&signed)));
+    for path in ["/", "/wall", "/history", "/preview", "/maintenance", "/v1/ledger", &alert, &signed] {
         let (status, page) = router.ask("GET", path, "");
+        // The ticket of a form is signed too, and is worth nothing without the right to open the page.
+        let page = page.replace(&format!("value=\"{}\"", &form(&page)[5..]), "");
         let longest = page.split(|letter: char| !letter.is_ascii_hexdigit()).map(str::len).max();
         assert!(status == 200 && longest < Some(64), "{path}: {page}");
     }
@@ -99,11 +105,11 @@ fn every_link_stays_below_the_path_of_a_proxy() {
             let path = format!("{kept}{}", if rest.is_empty() && kept.is_empty() { "/" } else { rest });
             let (status, _, page) = router.ask_with("GET", &path, &cookie, "");
             assert!(status == 200 && !page.contains("fetch(\"/"), "{path}: {page}");
-            let links = ["href=\"", "action=\"", "url='", "url="].map(|start| between(&page, start, &['"', '\'']));
+            let links = ["href=\"", "action=\"", "url='", "url="].map(|start| between(&page, start, &['"', '\'', '#']));
             waiting.extend(links.concat().into_iter().filter(|link| link.starts_with('/')).map(str::to_owned));
         }
-        for link in ["/alerts/maintenance/odin/30?from=wall", "/alerts/runbooks/ZfsPoolDegraded?from=wall"] {
-            assert!(seen.contains(link), "{link} in {seen:?}");
+        for end in ["/alerts/maintenance/odin/30?from=wall", "/alerts/runbooks/ZfsPoolDegraded", "/1?from=wall"] {
+            assert!(seen.iter().any(|link| link.ends_with(end)), "{end} in {seen:?}");
         }
         let path = format!("{kept}/maintenance/odin/0?from=wall");
         let form = form(&router.ask_with("GET", &path, &cookie, "").2);

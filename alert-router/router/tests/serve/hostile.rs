@@ -38,12 +38,13 @@ fn hostile_labels_stay_text_on_every_page() {
 
     let group = between(&router.ask("GET", "/", "").1, "href=\"/close/", &['"'])[0].to_owned();
     let key = Key::read(&router.state()).expect("the key of links");
-    let signed = ["ack", "silence", "close"].map(|action| {
+    let signed = ["ack", "silence", "close", "open"].map(|action| {
         let path = format!("{action}/{group}/{}", now + 3600);
         format!("/act/{path}/{}", key.sign(&path))
     });
     let close = format!("/close/{group}");
-    let paths = ["/", "/wall", "/wall?part=1", "/history", "/preview", &close];
+    let (alert, filtered) = (format!("/alert/{group}"), "/history?q=%22%27%3E%3Cx-evil%3E%26amp%3B");
+    let paths = ["/", "/wall", "/wall?part=1", "/history", filtered, "/preview", &close, &alert];
     let mut pages: Vec<_> = paths
         .into_iter()
         .chain(signed.iter().map(String::as_str))

@@ -101,5 +101,5 @@ fn a_maintenance_is_in_the_history_and_is_no_fault() {
     router.command(&["maintenance", "odin", "1h"]);
     router.until("/history", "goes on");
     let page = router.ask("GET", "/history", "").1;
-    assert!(page.contains("<summary>🔧 ") && page.contains("odin: maintenance until "), "{page}");
+    assert!(page.contains("\">🔧 ") && page.contains("odin: maintenance until "), "{page}");
 }

@@ -1,6 +1,9 @@
 //! The API of all Alertmanagers that send to this router.
 
 mod answer;
+mod silences;
+
+use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use gjallarhorn_client::{Response, Settings};
@@ -104,6 +107,37 @@ impl Alertmanagers {
         all.ok_or(failure)
     }
 
+    /// The ids and ends of the silences that [`Alertmanagers::silence`] has made for these alerts, and that still hold.
+    ///
+    /// # Errors
+    /// No Alertmanager answers.
+    pub(crate) async fn own_silences(&self, alerts: &[Labels]) -> Result<BTreeMap<String, Timestamp>> {
+        let (mut all, mut failure) = (None::<BTreeMap<_, _>>, anyhow!("there is no Alertmanager"));
+        for server in &self.servers {
+            match get::<Vec<silences::Listed>>(server, "/api/v2/silences").await {
+                Ok(listed) => {
+                    let own = listed.iter().filter(|silence| silence.is_own(alerts));
+                    all.get_or_insert_default().extend(own.map(|silence| (silence.id.clone(), silence.end())));
+                }
+                Err(error) => failure = error,
+            }
+        }
+        all.ok_or(failure)
+    }
+
+    /// Ends a silence at each Alertmanager, so that none sends the old state back to the person before it hears from the others.
+    ///
+    /// # Errors
+    /// None ends it.
+    pub(crate) async fn expire(&self, id: &str) -> Result<()> {
+        let mut result = Err(anyhow!("there is no Alertmanager"));
+        for server in &self.servers {
+            let ended = server.delete(&format!("/api/v2/silence/{id}")).await.map_err(Into::into).and_then(accepted);
+            result = result.or(ended.map(drop));
+        }
+        result
+    }
+
     /// Silences all alerts that have these labels until then, and returns the id of the silence. One Alertmanager is enough, because it tells the
     /// others.
     ///
@@ -116,8 +150,8 @@ impl Alertmanagers {
             "matchers": labels.iter().map(matcher).collect::<Vec<Value>>(),
             "startsAt": jiff::Timestamp::now().to_string(),
             "endsAt": jiff::Timestamp::from_millisecond(until.0)?.to_string(),
-            "createdBy": "gjallarhorn-router",
-            "comment": "made with the link in a message",
+            "createdBy": silences::AUTHOR,
+            "comment": "made on the router's page",
         });
         let mut failure = None;
         for server in &self.servers {

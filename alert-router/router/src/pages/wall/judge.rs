@@ -9,7 +9,7 @@ use gjallarhorn_engine::{Labels, Severity, Timestamp};
 use gjallarhorn_rules::custom::DEFAULT_SEVERITY;
 
 use super::numbers::KNOWN_FOR;
-use super::tile::{Kind, Places, State, Tile};
+use super::tile::{Alert, Kind, Places, State, Tile};
 use crate::alerts::LABEL;
 use crate::api::prometheus::Series;
 use crate::pages::runbooks;
@@ -18,6 +18,8 @@ use crate::pages::runbooks;
 /// backup.
 pub(super) const QUERY: &str = "ALERTS{alertname!=\"BackupMissing\"} \
     or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"}";
+/// The most alerts that are kept for a tile.
+const MAX_ALERTS: usize = 20;
 /// The labels that only some of the three have.
 const BOOKKEEPING: [&str; 6] = ["__name__", "alertstate", "alert_state", "alert_id", "alert_group", LABEL.0];
 
@@ -50,6 +52,9 @@ pub(super) fn judge(tiles: &mut Places, response: &[Series]) {
         }
         let Some(tile) = tile_of(tiles, &labels, &fault) else { continue };
         tile.state = tile.state.max(state);
+        if state > State::Unknown && tile.alerts.len() < MAX_ALERTS {
+            tile.alerts.push(Alert { labels: labels.clone(), state, is_pending: !fault.fires });
+        }
         if let Some((seen, _)) = fault.last_seen.filter(|(seen, _)| fault.has_no_data && seen.is_finite()) {
             let seen = Timestamp((seen * 1000.0) as i64);
             tile.no_data_since = Some(tile.no_data_since.map_or(seen, |other| other.min(seen)));

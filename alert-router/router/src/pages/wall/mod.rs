@@ -6,6 +6,7 @@
 mod judge;
 mod numbers;
 pub mod prometheus;
+mod reasons;
 mod tile;
 pub mod tiles;
 pub mod view;

@@ -60,6 +60,11 @@ impl Prometheus {
         Ok(Prometheus { api: Api::new(url, access, credentials, limits)?, last: Mutex::default() })
     }
 
+    /// The server, for other queries.
+    pub(crate) fn api(&self) -> &Api {
+        &self.api
+    }
+
     /// The numbers, at most [`FRESH`] old. Several viewers share one answer, and a failure, too.
     pub async fn numbers(&self) -> Numbers {
         let mut last = self.last.lock().await;

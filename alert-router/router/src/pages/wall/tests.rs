@@ -172,6 +172,22 @@ fn a_tile_follows_the_recorded_state_of_a_fault() {
 }
 
 #[test]
+fn a_yellow_tile_says_why() {
+    let fault =
+        |name, host, state| json!({"alertname": name, "alertstate": state, "severity": "warning", "instance": host});
+    let faults = [fault("NodeSwapOn", "pi-2", "firing"), fault("PiHot", "pi-2", "pending")];
+    let why = |host: &str| {
+        let mut swap = alert(7, Severity::Warning, "pi-2: swap is on again (zram0). Turn it off");
+        swap.shared_labels =
+            Labels::from([("alertname".into(), "NodeSwapOn".into()), ("instance".into(), host.into())]);
+        let page = render(view(vec![swap], tiles(&recorded(&faults)).0));
+        page.split("<p class=\"why\">").nth(1).and_then(|rest| rest.split("</p>").next()).unwrap_or_default().to_owned()
+    };
+    assert!(why("pi-2").ends_with("?from=wall\">swap is on again</a><span>pi hot (pending)</span>"), "{}", why("pi-2"));
+    assert_eq!(why("pi-1"), "<span>node swap on</span><span>pi hot (pending)</span>");
+}
+
+#[test]
 fn a_shipped_alert_without_a_tile_is_not_overlooked() {
     let fired = |name: &str| with_fault(&json!({"alertname": name, "severity": "warning"}), "fault", true, 0);
     assert!(render(view(Vec::new(), fired("ExporterDown"))).contains("Look at ExporterDown"));

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use gjallarhorn_engine::{Labels, Timestamp};
 
+use crate::names::without_port;
+
 /// What a tile is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
@@ -80,6 +82,19 @@ pub struct Tile {
     pub state: State,
     /// When a fault was last seen that has no data now.
     pub no_data_since: Option<Timestamp>,
+    /// The alerts that make it yellow or red.
+    pub alerts: Vec<Alert>,
+}
+
+/// An alert of Prometheus that colours a tile.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Alert {
+    /// Its labels.
+    pub labels: Labels,
+    /// The state that it gives the tile.
+    pub state: State,
+    /// Whether it does not fire yet.
+    pub is_pending: bool,
 }
 
 impl Kind {
@@ -95,13 +110,6 @@ impl Kind {
             Kind::Host => Some((host()?, String::new())),
             Kind::Alert => Some((label("alertname")?, host().unwrap_or_default())),
         }
-    }
-}
-
-fn without_port(instance: &str) -> &str {
-    match instance.rsplit_once(':') {
-        Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => host,
-        _ => instance,
     }
 }
 
@@ -124,7 +132,15 @@ impl Fact {
 
 impl Tile {
     pub(super) fn empty((kind, (name, host)): (Kind, (String, String))) -> Tile {
-        Tile { kind, name, host, facts: BTreeMap::new(), state: State::Unknown, no_data_since: None }
+        Tile {
+            kind,
+            name,
+            host,
+            facts: BTreeMap::new(),
+            state: State::Unknown,
+            no_data_since: None,
+            alerts: Vec::new(),
+        }
     }
 
     /// Whether it is a host whose exporter does not answer.
@@ -147,6 +163,6 @@ impl Tile {
     #[must_use]
     pub fn unknown(&self) -> Tile {
         let facts = self.facts.keys().map(|fact| (*fact, f64::NAN)).collect();
-        Tile { facts, state: State::Unknown, no_data_since: None, ..self.clone() }
+        Tile { facts, state: State::Unknown, no_data_since: None, alerts: Vec::new(), ..self.clone() }
     }
 }

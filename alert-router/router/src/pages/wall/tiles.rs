@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use super::judge::{self, judge};
 use super::numbers::{QUERIES, Query};
 use super::tile::Places;
-pub use super::tile::{Fact, Kind, State, Tile};
+pub use super::tile::{Alert, Fact, Kind, State, Tile};
 pub use crate::api::prometheus::Series;
 
 /// All queries, the alerts last.

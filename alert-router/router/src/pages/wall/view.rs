@@ -3,8 +3,9 @@
 use askama::Template;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
+use super::reasons::{self, Reason};
 use super::tiles::{Fact, Kind, State, Tile};
-use crate::pages::problems::{Problem, facts_about, problems, without_mark};
+use crate::pages::problems::{Problem, facts_about, page_path, problems, without_mark};
 use crate::pages::{close, runbooks};
 use crate::time::{span, time_of_day};
 
@@ -37,6 +38,8 @@ pub struct View {
 struct Part {
     view: View,
     problems: Vec<Problem>,
+    /// Why each tile has its colour.
+    reasons: Vec<Vec<Reason>>,
     state: State,
     title: String,
 }
@@ -44,11 +47,14 @@ struct Part {
 /// Renders the page: the newest critical alert comes first.
 #[must_use]
 pub fn render(mut view: View) -> String {
-    let problems = problems(std::mem::take(&mut view.alerts));
+    let groups = std::mem::take(&mut view.alerts);
+    let has_problems = groups.iter().any(|group| group.severity > Severity::Info);
     // The router's own line says more about such an alert.
-    view.tiles.retain(|tile| tile.kind != Kind::Alert || problems.is_empty());
+    view.tiles.retain(|tile| tile.kind != Kind::Alert || !has_problems);
+    let reasons = view.tiles.iter().take(SHOWN).map(|tile| reasons::of(tile, &groups)).collect();
+    let problems = problems(groups);
     let (state, title) = title(&view, &problems);
-    Part { view, problems, state, title }.to_string()
+    Part { view, problems, reasons, state, title }.to_string()
 }
 
 impl State {

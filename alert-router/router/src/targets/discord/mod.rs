@@ -4,6 +4,7 @@
 //! (`Retry-After`, `X-RateLimit-…`) and error code, and [`rate_limiter`] says when the next request may follow. serenity's
 //! own HTTP client is not used: it drops `Retry-After` and prints tokens in its errors.
 
+mod graph;
 mod id;
 pub mod quotas;
 pub mod rate_limiter;
@@ -23,6 +24,7 @@ use gjallarhorn_service::secret::{SecretFile, environment};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
+use super::section::check_each;
 use super::{BoxFuture, Section, TestMessage};
 use crate::secrets::Credentials;
 use crate::worker::Workers;
@@ -103,19 +105,13 @@ impl Section for BTreeMap<String, Discord> {
                 limiter: limiter.clone(),
                 shared: workers.shared.clone(),
             };
-            workers.start(name, webhook);
+            workers.start(name, graph::WithGraphs::new(webhook));
         }
         Ok(())
     }
 
     fn check<'a>(&'a self, credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
-        Box::pin(async move {
-            let mut checked = Vec::new();
-            for (name, discord) in self {
-                checked.push((format!("discord {name}"), discord.check(credentials).await));
-            }
-            checked
-        })
+        check_each("discord", self, async |discord| discord.check(credentials).await)
     }
 
     fn send_test<'a>(

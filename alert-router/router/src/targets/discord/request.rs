@@ -14,9 +14,9 @@ use serenity::builder::{
 use serenity::model::channel::MessageFlags;
 use serenity::model::id::{RoleId, UserId};
 use serenity::model::timestamp::Timestamp;
-use sha2::{Digest, Sha256};
 
 use super::response::{NoResponse, Response};
+use crate::targets::form::{self, File};
 
 /// The body of a request.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,29 +34,15 @@ impl Body {
         Body { content_type: "application/json".into(), bytes: bytes.into() }
     }
 
-    /// JSON and one text file as `multipart/form-data` (RFC 7578) with the parts `payload_json` and `files[0]`. The boundary
-    /// is a hash of the content, so the content cannot contain it.
+    /// JSON and one text file as `multipart/form-data` (RFC 7578) with the parts `payload_json` and `files[0]`.
     #[must_use]
     pub fn with_file(json: &[u8], name: &str, file: &[u8]) -> Self {
-        let hash = Sha256::new().chain_update(json).chain_update(file).finalize();
-        let boundary: String =
-            hash.iter().take(12).fold(String::from("gjallarhorn-"), |text, byte| text + &format!("{byte:02x}"));
-        let name: String =
-            name.chars().filter(|letter| letter.is_ascii_alphanumeric() || "-_.".contains(*letter)).collect();
-        let mut bytes = Vec::with_capacity(json.len() + file.len() + 512);
-        for (disposition, kind, content) in [
-            ("name=\"payload_json\"".to_owned(), "application/json", json),
-            (format!("name=\"files[0]\"; filename=\"{name}\""), "text/plain; charset=utf-8", file),
-        ] {
-            let head = format!(
-                "--{boundary}\r\nContent-Disposition: form-data; {disposition}\r\nContent-Type: {kind}\r\n\r\n"
-            );
-            bytes.extend_from_slice(head.as_bytes());
-            bytes.extend_from_slice(content);
-            bytes.extend_from_slice(b"\r\n");
-        }
-        bytes.extend_from_slice(format!("--{boundary}--\r\n").as_bytes());
-        Body { content_type: format!("multipart/form-data; boundary={boundary}"), bytes: bytes.into() }
+        Body::form(json, &File::text(name, file.to_vec()))
+    }
+
+    fn form(json: &[u8], file: &File) -> Self {
+        let (content_type, bytes) = form::encode(&[("payload_json", json)], "files[0]", file);
+        Body { content_type, bytes }
     }
 }
 
@@ -106,6 +92,19 @@ pub fn create(message: &DiscordMessage) -> Result<Body, serde_json::Error> {
 /// # Errors
 /// As [`create`].
 pub fn edit(message: &DiscordMessage) -> Result<Body, serde_json::Error> {
+    edit_keeping(message, false)
+}
+
+/// The body of an edit that replaces the files of a message by a graph, and changes no text.
+pub(super) fn graph(png: Bytes) -> Body {
+    let file = File::graph(png);
+    let json =
+        serde_json::json!({"attachments": [{"id": 0, "filename": file.name}], "allowed_mentions": {"parse": []}});
+    Body::form(json.to_string().as_bytes(), &file)
+}
+
+/// The same as [`edit`]. With `keeps_graph`, the file of the message stays unless there is a list.
+pub(super) fn edit_keeping(message: &DiscordMessage, keeps_graph: bool) -> Result<Body, serde_json::Error> {
     let mut builder = EditWebhookMessage::new()
         .content(&message.content)
         .embeds(message.embed.iter().map(embed).collect())
@@ -114,6 +113,7 @@ pub fn edit(message: &DiscordMessage) -> Result<Body, serde_json::Error> {
     // Without `attachments` the old files would stay, and an old list of alerts is misleading.
     builder = match &message.attachment {
         Some(file) => builder.new_attachment(CreateAttachment::bytes(file.text.as_bytes(), &file.name)),
+        None if keeps_graph => builder,
         None => builder.clear_attachments(),
     };
     body(serde_json::to_vec(&builder)?, message)

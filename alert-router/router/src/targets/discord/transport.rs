@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use gjallarhorn_client::{Client, Method};
-use gjallarhorn_engine::{Draft, Notification, Outcome, Severity};
+use gjallarhorn_engine::{DiscordMessage, Draft, Notification, Outcome, Severity};
 use gjallarhorn_service::secret::SecretFile;
 
 use super::rate_limiter::{RateLimit, RateLimiter, Route};
@@ -46,7 +46,7 @@ impl Transport for Webhook {
     fn delay(&self, notification: &Notification) -> Duration {
         let Ok(url) = self.url() else { return Duration::ZERO };
         let critical = notification.severity == Severity::Critical && notification.announces();
-        let ready = self.limiter().message_at(url.id(), self.route(notification), critical);
+        let ready = self.limiter().message_at(url.id(), self.route(notification.edits.as_deref()), critical);
         ready.saturating_sub(self.shared.clock.monotonic())
     }
 
@@ -55,23 +55,40 @@ impl Transport for Webhook {
     }
 
     async fn send(&mut self, notification: &Notification, draft: Draft) -> Delivery {
-        let url = match self.url() {
-            Ok(url) => url,
-            Err(reason) => return Outcome::Gone { reason }.into(),
-        };
-        let message = draft.discord();
-        let body = if notification.edits.is_some() { request::edit(&message) } else { request::create(&message) };
-        match body {
-            Ok(body) => self.request(notification, &url, body, !message.links.is_empty()).await,
-            Err(error) => Outcome::Refused { reason: format!("cannot be written as JSON: {error}") }.into(),
-        }
+        self.send_message(notification, &draft.discord(), false).await
     }
 }
 
 impl Webhook {
-    async fn request(&self, notification: &Notification, url: &WebhookUrl, body: Body, buttons: bool) -> Delivery {
-        let route = self.route(notification);
-        let (method, to) = match &notification.edits {
+    /// Posts or edits a message. With `keeps_graph`, an edit leaves its file.
+    pub(super) async fn send_message(
+        &self,
+        notification: &Notification,
+        message: &DiscordMessage,
+        keeps_graph: bool,
+    ) -> Delivery {
+        let edits = notification.edits.as_deref();
+        let body = if edits.is_some() { request::edit_keeping(message, keeps_graph) } else { request::create(message) };
+        match body {
+            Ok(body) => self.request(edits, body, !message.links.is_empty()).await,
+            Err(error) => Outcome::Refused { reason: format!("cannot be written as JSON: {error}") }.into(),
+        }
+    }
+
+    /// Whether an edit can be sent now, and there is no storm.
+    pub(super) fn has_room_for_edit(&self, message: &str) -> bool {
+        let (route, now) = (self.route(Some(message)), self.shared.clock.monotonic());
+        !self.combines() && self.url().is_ok_and(|url| self.limiter().ready_at(url.id(), route) <= now)
+    }
+
+    /// Sends the body of a new message, or of an edit of the message `edits`.
+    pub(super) async fn request(&self, edits: Option<&str>, body: Body, buttons: bool) -> Delivery {
+        let url = &match self.url() {
+            Ok(url) => url,
+            Err(reason) => return Outcome::Gone { reason }.into(),
+        };
+        let route = self.route(edits);
+        let (method, to) = match edits {
             Some(message) => (Method::PATCH, url.edit(message, buttons)),
             None => (Method::POST, url.create(buttons)),
         };
@@ -86,7 +103,7 @@ impl Webhook {
                 Vec::new()
             }
         };
-        let outcome = match (response::outcome(&result, notification.edits.is_some()), &result) {
+        let outcome = match (response::outcome(&result, edits.is_some()), &result) {
             (Outcome::Gone { .. }, Ok(response)) => {
                 Outcome::Gone { reason: response::remedy(response, &self.url_file) }
             }
@@ -132,8 +149,8 @@ impl Webhook {
         WebhookUrl::parse(&secret, self.thread).map_err(|error| format!("{}: {error}", self.url_file))
     }
 
-    fn route(&self, notification: &Notification) -> Route {
-        match &notification.edits {
+    fn route(&self, edits: Option<&str>) -> Route {
+        match edits {
             None => Route::Create,
             Some(message) if self.is_old(message) => Route::OldEdit,
             Some(_) => Route::Edit,

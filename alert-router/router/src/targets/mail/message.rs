@@ -8,7 +8,7 @@ use std::time::{Duration, UNIX_EPOCH};
 use gjallarhorn_engine::{Importance, MailMessage};
 use lettre::address::Envelope;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
-use lettre::message::{Attachment, Mailbox, MultiPart};
+use lettre::message::{Attachment, Mailbox, MultiPart, SinglePart};
 use lettre::{Address, Message};
 
 /// A mail that is ready to be sent.
@@ -32,6 +32,17 @@ pub fn write(
     to: &Address,
     date: Duration,
 ) -> Result<Mail, lettre::error::Error> {
+    write_with_graph(message, from, to, date, None)
+}
+
+/// The same with a PNG below the first line of the HTML part.
+pub(super) fn write_with_graph(
+    message: &MailMessage,
+    from: &Mailbox,
+    to: &Address,
+    date: Duration,
+    png: Option<&[u8]>,
+) -> Result<Mail, lettre::error::Error> {
     let domain = from.email.domain();
     let id = |seed: &String| format!("<{}@{domain}>", id_part(seed));
     let mut builder = Message::builder()
@@ -47,7 +58,17 @@ pub fn write(
     for (name, value) in headers(domain, message.importance) {
         builder = builder.raw_header(HeaderValue::new(name, value));
     }
-    let body = MultiPart::alternative_plain_html(message.text.clone(), message.html.clone());
+    let body = match png.zip(ContentType::parse("image/png").ok()) {
+        None => MultiPart::alternative_plain_html(message.text.clone(), message.html.clone()),
+        Some((png, content_type)) => {
+            let id = format!("graph.{}@{domain}", id_part(&message.message_id_seed));
+            let image = format!("</h1>\n<p><img src=\"cid:{id}\" alt=\"Graph\" style=\"max-width:100%\"></p>");
+            let html = SinglePart::html(message.html.replacen("</h1>", &image, 1));
+            let graph = Attachment::new_inline_with_name(id, "graph.png".into()).body(png.to_vec(), content_type);
+            let related = MultiPart::related().singlepart(html).singlepart(graph);
+            MultiPart::alternative().singlepart(SinglePart::plain(message.text.clone())).multipart(related)
+        }
+    };
     let whole = builder.multipart(match &message.attachment {
         None => body,
         Some(file) => MultiPart::mixed()

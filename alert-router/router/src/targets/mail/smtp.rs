@@ -1,5 +1,6 @@
 //! One SMTP session, from connecting to QUIT, with one timeout for all of it (lettre's own covers connecting only).
 
+use std::borrow::Cow;
 use std::net::IpAddr;
 use std::time::Duration;
 
@@ -59,6 +60,9 @@ pub struct Session<'a> {
     awaits_plain_greeting: bool,
 }
 
+/// Gives the bytes of a mail.
+type Latest<'a> = dyn Fn() -> Cow<'a, [u8]> + Sync + 'a;
+
 impl<'a> Session<'a> {
     /// A session that is not connected yet.
     #[must_use]
@@ -70,7 +74,12 @@ impl<'a> Session<'a> {
     ///
     /// # Errors
     /// [`SmtpError`].
-    pub async fn deliver(mut self, envelope: &Envelope, mail: &[u8]) -> Result<String, SmtpError> {
+    pub async fn deliver(self, envelope: &Envelope, mail: &[u8]) -> Result<String, SmtpError> {
+        self.deliver_latest(envelope, &|| Cow::Borrowed(mail)).await
+    }
+
+    /// The same with the bytes that `mail` returns when the server is ready for them.
+    pub(super) async fn deliver_latest(mut self, envelope: &Envelope, mail: &Latest<'_>) -> Result<String, SmtpError> {
         let ends = Instant::now() + self.settings.timeout;
         match timeout_at(ends, self.run(Some((envelope, mail)))).await {
             Ok(done) => done,
@@ -90,7 +99,7 @@ impl<'a> Session<'a> {
         }
     }
 
-    async fn run(&mut self, mail: Option<(&Envelope, &[u8])>) -> Result<String, SmtpError> {
+    async fn run(&mut self, mail: Option<(&Envelope, &Latest<'_>)>) -> Result<String, SmtpError> {
         let mut connection = self.connect().await?;
         self.login(&mut connection).await?;
         let Some((envelope, bytes)) = mail else {
@@ -110,7 +119,7 @@ impl<'a> Session<'a> {
         &mut self,
         connection: &mut AsyncSmtpConnection,
         envelope: &Envelope,
-        mail: &[u8],
+        mail: &Latest<'_>,
     ) -> Result<Response, Error> {
         self.step = Step::Sender;
         let ascii = envelope.from().into_iter().chain(envelope.to()).all(|address| address.to_string().is_ascii());
@@ -122,7 +131,7 @@ impl<'a> Session<'a> {
         }
         self.step = Step::Message;
         connection.command(Data).await?;
-        connection.message(mail).await
+        connection.message(&mail()).await
     }
 
     async fn connect(&mut self) -> Result<AsyncSmtpConnection, SmtpError> {

@@ -1,5 +1,6 @@
 //! Sends notifications to one mail recipient.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use gjallarhorn_engine::{Draft, Notification, Outcome};
@@ -12,7 +13,7 @@ use super::smtp_error::{Cause, SmtpError};
 use super::{MailServer, Tls, message};
 use crate::secrets::{Credentials, Secrets};
 use crate::shared::Shared;
-use crate::worker::{Delivery, Transport};
+use crate::worker::{Delivery, Graph, Transport};
 
 /// The mail server with the password as it is now, so that a new password is used for the next mail.
 #[derive(Clone, Debug)]
@@ -69,8 +70,20 @@ pub struct Recipient {
 }
 
 impl Transport for Recipient {
-    async fn send(&mut self, _notification: &Notification, draft: Draft) -> Delivery {
-        let mail = match message::write(&draft.mail(), &self.from, &self.to, self.shared.clock.wall()) {
+    async fn send(&mut self, notification: &Notification, draft: Draft) -> Delivery {
+        self.send_with_graph(notification, draft, &mut None).await
+    }
+
+    fn shows_graphs(&self) -> bool {
+        true
+    }
+
+    /// A mail cannot be changed later. It gets the graph if that is drawn by the time that the server has accepted the recipient.
+    async fn send_with_graph(&mut self, _: &Notification, draft: Draft, graph: &mut Option<Graph>) -> Delivery {
+        let (content, date, graph) = (draft.mail(), self.shared.clock.wall(), graph.take());
+        drop(draft);
+        let write = |png: Option<&[u8]>| message::write_with_graph(&content, &self.from, &self.to, date, png);
+        let mail = match write(None) {
             Ok(mail) => mail,
             Err(error) => return Outcome::Refused { reason: format!("cannot be written as a mail: {error}") }.into(),
         };
@@ -78,8 +91,12 @@ impl Transport for Recipient {
             Ok(settings) => settings,
             Err(reason) => return Outcome::Gone { reason }.into(),
         };
-        match Session::new(&settings).deliver(&mail.envelope, &mail.bytes).await {
-            Ok(_reply) => Outcome::Delivered { remote_id: Some(mail.id), link: None }.into(),
+        let latest = || {
+            let with_graph = graph.as_ref().and_then(|graph| write(Some(graph.borrow().as_deref()?)).ok());
+            with_graph.map_or(Cow::Borrowed(mail.bytes.as_slice()), |mail| Cow::Owned(mail.bytes))
+        };
+        match Session::new(&settings).deliver_latest(&mail.envelope, &latest).await {
+            Ok(_reply) => Outcome::Delivered { remote_id: Some(mail.id.clone()), link: None }.into(),
             Err(error) => outcome(&error, &self.server.secrets).into(),
         }
     }

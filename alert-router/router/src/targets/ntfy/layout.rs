@@ -1,6 +1,6 @@
 //! A notification as the JSON of ntfy.
 
-use gjallarhorn_engine::{Importance, PushMessage};
+use gjallarhorn_engine::{ActionLinks, Importance, PushMessage};
 use serde_json::{Value, json};
 
 /// The most buttons of a notification.
@@ -14,7 +14,9 @@ pub(super) fn payload(topic: &str, message: &PushMessage) -> Value {
         Importance::Low => 2,
     };
     let action = |link: &gjallarhorn_engine::Link| json!({"action": "view", "label": link.label, "url": link.url});
-    let actions: Vec<Value> = message.links.iter().take(MAX_ACTIONS).map(action).collect();
+    // A tap opens the page of the alert, so it needs no button.
+    let buttons = message.links.iter().filter(|link| !link.label.ends_with(ActionLinks::PAGE_LABEL));
+    let actions: Vec<Value> = buttons.take(MAX_ACTIONS).map(action).collect();
     let click = message.links.iter().find(|link| link.label != "Silence");
     let click = click.map(|link| link.url.as_str()).unwrap_or_default();
     json!({

@@ -6,19 +6,26 @@ mod setup;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 use gjallarhorn_client::{Client, Delivery as Sent, Error, ErrorKind, Method, Proxies, Request, Response, Settings};
-use gjallarhorn_engine::{Capabilities, Draft, Notification, Outcome, PushMessage, Target};
+use gjallarhorn_engine::{Attachment, Capabilities, Draft, Notification, Outcome, PushMessage, Target};
 use gjallarhorn_service::secret::{Secret, SecretFile, environment};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::Value;
+use url::form_urlencoded::Serializer;
 
-use super::section::delivered;
+use super::chat::{self, Rate, Service};
+use super::form::File;
+use super::section::{check_each, delivered};
 use super::{BoxFuture, Section, TestMessage};
 use crate::secrets::{Credentials, Secrets};
-use crate::worker::{Delivery, Transport, Workers};
+use crate::worker::{Posted, Workers};
+
+/// By default a server takes 60 requests at once and one more every five seconds, from all who share an address.
+const RATE: Rate = Rate { interval: Duration::from_secs(5), burst: 40 };
 
 /// One topic.
 #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
@@ -53,20 +60,14 @@ impl Section for BTreeMap<String, Ntfy> {
 
     fn start(&self, workers: &mut Workers) -> Result<()> {
         for (name, ntfy) in self {
-            workers.start(name, ntfy.topic(&workers.credentials).with_context(|| format!("ntfy.{name}"))?);
+            let topic = ntfy.topic(&workers.credentials).with_context(|| format!("ntfy.{name}"))?;
+            chat::start(workers, name, topic);
         }
         Ok(())
     }
 
     fn check<'a>(&'a self, credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
-        Box::pin(async move {
-            let mut checked = Vec::new();
-            for (name, ntfy) in self {
-                let result = async { ntfy.topic(credentials)?.check().await };
-                checked.push((format!("ntfy {name}"), result.await));
-            }
-            checked
-        })
+        check_each("ntfy", self, async |ntfy| ntfy.topic(credentials)?.check().await)
     }
 
     fn send_test<'a>(
@@ -98,9 +99,29 @@ struct Topic {
     client: Client,
 }
 
-impl Transport for Topic {
-    async fn send(&mut self, _notification: &Notification, draft: Draft) -> Delivery {
-        Topic::send(self, &draft.push()).await.into()
+impl Service for Topic {
+    fn rate(&self) -> Rate {
+        RATE
+    }
+
+    async fn post(&mut self, _notification: &Notification, draft: Draft) -> (Outcome, Option<Attachment>) {
+        (self.send(&draft.push()).await, draft.push_attachment())
+    }
+
+    /// Publishes a file as a message of its own with the lowest priority, so that a server without attachments, or without room for them,
+    /// refuses only the file. <https://docs.ntfy.sh/publish/#attachments>
+    async fn attach(&mut self, message: &Posted, file: File) -> Result<(), Outcome> {
+        let unusable = |error: anyhow::Error| Outcome::Gone { reason: self.secrets.scrub(&format!("{error:#}")) };
+        let (server, topic) = self.address().map_err(unusable)?;
+        let text = if file.is_image() { "Graph" } else { "All alerts" };
+        let query = [("title", message.line.as_str()), ("message", text), ("filename", &file.name), ("priority", "1")];
+        let query = Serializer::new(String::new()).extend_pairs(query).finish();
+        let request = self.request(Method::PUT, &format!("{}/{topic}?{query}", server.reveal())).map_err(unusable)?;
+        let response = self.client.send(request.body(file.bytes)).await;
+        match self.outcome(&response.map_err(|error| Outcome::Ambiguous { reason: error.to_string() })?) {
+            Outcome::Delivered { .. } => Ok(()),
+            failure => Err(failure),
+        }
     }
 }
 
@@ -201,7 +222,7 @@ fn split(url: &str) -> Option<(Secret, String)> {
 /// A text in the JSON of a response, at most 200 characters.
 fn field(response: &Response, name: &str) -> Option<String> {
     let body: Value = serde_json::from_slice(&response.body).ok()?;
-    Some(body.get(name)?.as_str()?.chars().filter(|letter| !letter.is_control()).take(200).collect())
+    Some(chat::printable(body.get(name)?.as_str()?))
 }
 
 #[cfg(test)]

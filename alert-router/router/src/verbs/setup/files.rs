@@ -106,7 +106,7 @@ pub(super) fn new_token() -> Result<Secret> {
 /// `new` has no target, or a mistake.
 pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) -> Result<(Vec<Change>, Edited)> {
     if new.remote_targets().next().is_none() {
-        bail!("nothing was changed: no target for alerts was named. Discord, a mail server or ntfy is needed");
+        bail!("nothing was changed: no target for alerts was named. Discord, mail, ntfy, Slack or Telegram is needed");
     }
     if let Some(complaint) = config::check(new, false).first() {
         bail!("{complaint}");

@@ -11,6 +11,8 @@ const CHOICES: &str = "
 Where should alerts go? Paste one of these:
   a Discord webhook URL   (channel settings, Integrations, Webhooks, Copy Webhook URL)
   an ntfy topic URL       (such as https://ntfy.sh/TOPIC)
+  a Slack bot token       (xoxb-…), or the URL of an incoming webhook
+  a Telegram bot token    (from @BotFather)
   your mail address
 ";
 const GMAIL: &str = "smtp.gmail.com";
@@ -34,9 +36,17 @@ pub(super) fn ask_until_set(config: &mut Config, setup: &mut Setup) -> Result<()
 
 fn take(config: &mut Config, setup: &mut Setup, answer: Secret) -> Result<()> {
     let text = answer.reveal().trim_matches(['"', '\'']);
+    let is_telegram = text.split_once(':').is_some_and(|(bot, _)| bot.parse::<u64>().is_ok());
+    if is_telegram || text.starts_with("xoxb-") || text.starts_with("https://hooks.slack") {
+        setup.typed = Some(Secret::new(text));
+        return match is_telegram {
+            true => config.telegram.set_up(&Default::default(), setup),
+            false => config.slack.set_up(&Default::default(), setup),
+        };
+    }
     let Some((_, place)) = text.split_once("://") else {
         if !text.contains('@') {
-            bail!("This is neither a URL, which begins with https://, nor a mail address.");
+            bail!("This is neither a URL, which begins with https://, nor a token or a mail address.");
         }
         return mail(config, setup, text);
     };

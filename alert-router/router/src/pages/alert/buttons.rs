@@ -1,0 +1,67 @@
+//! What the buttons on the page of an alert do.
+
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, bail, ensure};
+use gjallarhorn_engine::{Event, GroupId, Suppression};
+
+use super::find::Found;
+use crate::api::alertmanager::Alertmanagers;
+use crate::event_loop::Stored;
+use crate::pages::{Controls, silences};
+
+/// The silences to choose from: the value of the button, its label, and the hours.
+pub(super) const SILENCES: [(&str, &str, u64); 3] =
+    [("4h", "4 hours", 4), ("1d", "1 day", 24), ("1w", "1 week", 7 * 24)];
+
+/// A button that was pressed.
+pub(super) struct Pressed<'a> {
+    /// Its value.
+    pub(super) button: &'a str,
+    /// The digest of the alerts that fired when its page was made.
+    pub(super) seen: &'a str,
+    pub(super) group: GroupId,
+}
+
+/// Does what a button says. The error is a sentence for the person.
+pub(super) async fn press(
+    controls: &Controls,
+    alertmanagers: Option<&Alertmanagers>,
+    found: &Found,
+    Pressed { button, seen, group }: Pressed<'_>,
+) -> Result<()> {
+    ensure!(!found.is_own(), "The router's own alerts cannot be muted");
+    let event = match button {
+        "unack" if found.firing.is_some() => Event::Unacknowledged { group },
+        "unsilence" => {
+            silences::end(alertmanagers, &found.labels()).await?;
+            if found.live.is_none() {
+                return Ok(());
+            }
+            Event::Suppressed { group, suppression: None }
+        }
+        _ if found.firing.is_none() => bail!("This alert has ended"),
+        _ => {
+            // Nobody has seen an alert that joined after the page was made, so nobody has muted it.
+            let alerts = {
+                let engine = controls.shared.engine();
+                let is_same = engine.details(&group).is_some_and(|now| now.firing_digest == seen);
+                ensure!(is_same, "The alerts have changed since you opened the page. Look at them, and press again");
+                engine.firing_labels(&group)
+            };
+            if button == "ack" {
+                Event::Acknowledged { group }
+            } else {
+                let (.., hours) =
+                    SILENCES.iter().find(|(value, ..)| *value == button).context("There is no such button")?;
+                let until = controls.shared.clock.now().after(Duration::from_secs(hours * 3600));
+                silences::make(alertmanagers, alerts, until).await?;
+                Event::Suppressed { group, suppression: Some(Suppression::Silenced(until)) }
+            }
+        }
+    };
+    match controls.events.submit(event, Vec::new()).await? {
+        Stored::OnDisk | Stored::InMemory => Ok(()),
+        Stored::Refused => bail!("The router cannot store this now. Try again"),
+    }
+}

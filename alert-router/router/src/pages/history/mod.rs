@@ -1,0 +1,173 @@
+//! The page `/history`: the last 30 days of each host, the episodes that pass a filter, and which alerts fire most often.
+
+mod days;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::Arc;
+
+use askama::Template;
+use gjallarhorn_engine::{Severity, Timestamp};
+use gjallarhorn_service::http::{Head, Route};
+use jiff::tz::TimeZone;
+use tokio::sync::Mutex;
+use tokio::time::{Duration, Instant};
+use url::form_urlencoded::Serializer;
+
+use super::problems::ALERT_PATH;
+use super::{Controls, frame, runbooks, signed};
+use crate::ledger::LedgerError;
+use crate::ledger::episodes::{Filter, Listed, search, troubles};
+use crate::ledger::history::{Frequent, Standing, frequent};
+use crate::ledger::reader::LedgerReader;
+use crate::time::formatted;
+use days::{Day, Hours, Month};
+
+const PATH: &str = "/history";
+/// Episodes on one page.
+const SHOWN: usize = 30;
+const WEEK_MS: i64 = 7 * 24 * 3_600_000;
+/// How long the answer of Prometheus is shown before it is asked again.
+const FRESH: Duration = Duration::from_secs(60);
+const SEVERITIES: [Severity; 3] = [Severity::Critical, Severity::Warning, Severity::Info];
+/// The values of the filter `state`.
+const STATES: [(&str, bool); 2] = [("open", true), ("ended", false)];
+/// The longest text to search for.
+const MAX_WORDS: usize = 200;
+
+/// The last answer of Prometheus, which all viewers share.
+type Kept = Mutex<Option<(Instant, Result<Hours, String>)>>;
+
+/// The route of the page.
+#[must_use]
+pub fn route(controls: &Arc<Controls>, ledger: &Arc<LedgerReader>) -> Route {
+    let (controls, ledger, kept) = (controls.clone(), ledger.clone(), Arc::new(Kept::default()));
+    Route::get(PATH, move |request| {
+        let (controls, ledger, kept) = (controls.clone(), ledger.clone(), kept.clone());
+        async move {
+            let now = controls.shared.clock.now();
+            let hours = hours(&controls, &kept, now).await;
+            match ledger.text(move |directory| body(directory, &request.head, now, hours)).await {
+                Ok(body) => signed::answer(200, "What happened", PATH, None, &body),
+                Err(answer) => answer,
+            }
+        }
+    })
+}
+
+async fn hours(controls: &Controls, kept: &Kept, now: Timestamp) -> Result<Hours, String> {
+    let prometheus = controls.prometheus.as_ref().as_ref().ok_or(NO_PROMETHEUS)?;
+    let mut kept = kept.lock().await;
+    if let Some((_, hours)) = kept.as_ref().filter(|(at, _)| at.elapsed() < FRESH) {
+        return hours.clone();
+    }
+    let hours = Month::until(now, &TimeZone::system()).ask(prometheus.api()).await;
+    let hours = hours.map_err(|reason| format!("Prometheus cannot be reached ({reason})"));
+    kept.insert((Instant::now(), hours)).1.clone()
+}
+
+const NO_PROMETHEUS: &str = "The router's configuration names no `prometheus`";
+
+/// The page without what Prometheus knows; `?before=SEQ` shows older episodes.
+///
+/// # Errors
+/// [`LedgerError`].
+pub fn page(directory: &Path, head: &Head, now: Timestamp) -> Result<String, LedgerError> {
+    Ok(frame("What happened", PATH, None, &body(directory, head, now, Err(NO_PROMETHEUS.into()))?))
+}
+
+fn body(directory: &Path, head: &Head, now: Timestamp, hours: Result<Hours, String>) -> Result<String, LedgerError> {
+    let before = head.query("before").and_then(|text| text.parse().ok());
+    let filter = Filter {
+        words: head.query_decoded("q").unwrap_or_default().trim().chars().take(MAX_WORDS).collect(),
+        severity: SEVERITIES.into_iter().find(|severity| head.query("severity") == Some(severity.as_str())),
+        is_open: STATES.into_iter().find(|(word, _)| head.query("state") == Some(word)).map(|(_, is_open)| is_open),
+    };
+    let (episodes, older) = search(directory, before.unwrap_or(i64::MAX), SHOWN, &filter)?;
+    let month = Month::until(now, &TimeZone::system());
+    let mut page = Page { filter, episodes, older, month, bars: BTreeMap::new(), no_hours: None, frequent: Vec::new() };
+    if before.is_none() && page.filter == Filter::default() {
+        page.no_hours = hours.as_ref().err().cloned();
+        page.bars = page.month.bars(&hours.unwrap_or_default(), &troubles(directory)?);
+        page.frequent = frequent(directory, now.0.saturating_sub(WEEK_MS))?;
+        page.frequent.retain(|one| one.count > 1);
+    }
+    Ok(page.to_string())
+}
+
+#[derive(Template)]
+#[template(path = "pages/history/page.html")]
+struct Page {
+    filter: Filter,
+    episodes: Vec<Listed>,
+    /// Where the next page begins.
+    older: Option<i64>,
+    month: Month,
+    bars: BTreeMap<String, Vec<Day>>,
+    /// Why no day can be green.
+    no_hours: Option<String>,
+    /// The alerts that fired more than once.
+    frequent: Vec<Frequent>,
+}
+
+impl Page {
+    fn days(&self) -> impl Iterator<Item = &[Listed]> {
+        self.episodes.chunk_by(|one, other| day(one) == day(other))
+    }
+
+    /// The query of the next page, with the same filter.
+    fn older_query(&self) -> Option<String> {
+        let Filter { words, severity, is_open } = &self.filter;
+        let state = STATES.into_iter().find(|(_, state)| Some(*state) == *is_open).map(|(word, _)| word);
+        let keys = [
+            ("q", Some(words.as_str()).filter(|words| !words.is_empty())),
+            ("severity", severity.map(Severity::as_str)),
+            ("state", state),
+        ];
+        let keys = keys.into_iter().filter_map(|(key, value)| Some((key, value?)));
+        Some(Serializer::new(String::new()).append_pair("before", &self.older?.to_string()).extend_pairs(keys).finish())
+    }
+
+    fn is_filtered(&self) -> bool {
+        self.filter != Filter::default()
+    }
+
+    fn has_severity(&self, severity: &Severity) -> bool {
+        self.filter.severity == Some(*severity)
+    }
+
+    fn has_state(&self, word: &str) -> bool {
+        STATES.iter().any(|(known, is_open)| *known == word && self.filter.is_open == Some(*is_open))
+    }
+}
+
+fn day(listed: &Listed) -> String {
+    formatted(listed.episode.at_ms, "%A, %-d %B")
+}
+
+fn time(listed: &Listed) -> String {
+    formatted(listed.episode.at_ms, "%H:%M")
+}
+
+/// The word for the severity of an episode, which is also the class of its colour.
+fn severity(listed: &Listed) -> &'static str {
+    if listed.episode.is_maintenance() { "" } else { listed.severity.map_or("", Severity::as_str) }
+}
+
+/// The symbol of an episode, and the class of its duration.
+fn mark(listed: &Listed) -> (&'static str, &'static str) {
+    match listed.episode.standing {
+        _ if listed.episode.is_maintenance() => ("🔧", "soft"),
+        Standing::Firing => ("🔔", "bad"),
+        Standing::Unknown => ("❔", "unknown"),
+        Standing::Over => ("✅", "good"),
+        Standing::Removed | Standing::NoLongerReported => ("⚪", "soft"),
+    }
+}
+
+/// How many days of a bar there are of each kind, for a reader who does not see it.
+fn summary(days: &[Day]) -> String {
+    let counted = Day::ALL.map(|kind| (kind.words().1, days.iter().filter(|day| **day == kind).count()));
+    let counted = counted.iter().filter(|(_, count)| *count > 0).map(|(words, count)| format!("{words}: {count}"));
+    counted.collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,124 @@
+//! Puts values in place of the placeholders of a command, quoted for a POSIX shell, and marks those that stay.
+
+use askama::Template;
+
+/// The words in commands that a person must replace.
+const PLACEHOLDERS: &str = "ADDRESS ALERTMANAGER ALIAS BUCKET DATASET DISK FILE FOLDER HOST ID KEY NAME NAMESPACE NEW NEWEST NODE OLD OLDER \
+                            OLDEST PEER POOL PROMETHEUS REPOSITORY ROLE ROUTER SIZE SNAP UNIT VALUE";
+/// The longest value. Names of ZFS and Kubernetes are shorter.
+const MAX_VALUE: usize = 255;
+
+/// A part of a command.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Part<'a> {
+    Text(&'a str),
+    /// A placeholder whose value is not known.
+    Open(&'a str),
+    /// A placeholder, and its quoted value.
+    Filled(&'a str, String),
+}
+
+/// A command as HTML.
+#[derive(Template)]
+#[template(
+    source = r#"{% for part in self.0 %}{% match part %}{% when Part::Text(text) %}{{ text }}
+        {%- when Part::Open(name) %}<mark>{{ name }}</mark>
+        {%- when Part::Filled(name, value) %}<var title="{{ name }}">{{ value }}</var>{% endmatch %}{% endfor %}"#,
+    ext = "html"
+)]
+pub(super) struct Command<'a>(pub(super) &'a [Part<'a>]);
+
+/// Splits one line. `value` gets the line up to the end of a placeholder, and the placeholder.
+pub(super) fn parts<'a, 'v>(line: &'a str, value: impl Fn(&str, &str) -> Option<&'v str>) -> Vec<Part<'a>> {
+    let is_word = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
+    let (mut parts, mut done, mut start, mut quote) = (Vec::new(), 0, 0, None);
+    for piece in line.split_inclusive(|letter| !is_word(letter)) {
+        let word = piece.trim_end_matches(|letter| !is_word(letter));
+        let (end, after) = (start + word.len(), piece[word.len()..].chars().next());
+        // `NAME,ROTA` is a list of columns, and `POOL/set` any dataset.
+        let is_placeholder = (PLACEHOLDERS.split(' ').any(|name| name == word) && after != Some(','))
+            || (word == "set" && line[..start].ends_with("POOL/"));
+        if is_placeholder {
+            // Inside quotes, our own would have no effect.
+            let value = value(&line[..end], word).filter(|_| quote.is_none()).and_then(quoted);
+            parts.push(Part::Text(&line[done..start]));
+            parts.push(value.map_or(Part::Open(word), |value| Part::Filled(word, value)));
+            done = end;
+        }
+        match (quote, after) {
+            (None, Some('#')) if line[..end].ends_with(' ') => break,
+            (None, Some('\'' | '"')) => quote = after,
+            _ if quote == after => quote = None,
+            _ => {}
+        }
+        start += piece.len();
+    }
+    parts.push(Part::Text(&line[done..]));
+    parts
+}
+
+/// A value as one word of a shell. `None` if quotes cannot make it safe: a program would take it for an option, it could look like another
+/// text or act on a terminal, or it was cut and ends with `…`.
+fn quoted(value: &str) -> Option<String> {
+    let is_plain = value.len() <= MAX_VALUE && value.bytes().all(|byte| byte.is_ascii_graphic() || byte == b' ');
+    let is_safe = is_plain && !value.is_empty() && !value.starts_with('-');
+    is_safe.then(|| shlex::try_quote(value).ok().map(Into::into))?
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    /// What a person copies.
+    fn filled(line: &str, value: &str) -> String {
+        let text = |part: Part<'_>| match part {
+            Part::Text(text) | Part::Open(text) => text.to_owned(),
+            Part::Filled(_, value) => value,
+        };
+        parts(line, |_, name| (name == "POOL").then_some(value)).into_iter().map(text).collect()
+    }
+
+    #[test]
+    fn only_whole_words_outside_quotes_and_comments_are_filled() {
+        assert_eq!(
+            filled("a POOL SPOOL 'POOL' \"it's POOL\" POOL/x NEW # POOL\n", "b"),
+            "a b SPOOL 'POOL' \"it's POOL\" b/x NEW # POOL\n"
+        );
+        for value in ["", "-f", "a\nreboot", "a\u{202e}b", "cut…", &"a".repeat(256)] {
+            assert_eq!(filled("zpool export POOL", value), "zpool export POOL", "{value}");
+        }
+    }
+
+    #[test]
+    fn a_real_shell_reads_a_hostile_value_as_text() {
+        for value in [
+            "my pool",
+            "a;echo b",
+            "$(echo b)",
+            "`echo b`",
+            "it's",
+            "a\"b\\",
+            "*",
+            "~",
+            "a b'$HOME\"!",
+            "{a,b}",
+            "#a",
+            "NEW",
+        ] {
+            let output =
+                std::process::Command::new("sh").args(["-c", &filled("printf '%s|' POOL /x/POOL/y", value)]).output();
+            assert_eq!(String::from_utf8(output.unwrap().stdout).unwrap(), format!("{value}|/x/{value}/y|"));
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn a_value_is_one_word(value in "[ -,.-~][ -~]{0,20}") {
+            prop_assert_eq!(shlex::split(&filled("a POOL b", &value)), Some(vec!["a".into(), value, "b".into()]));
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! Which placeholder of which runbook stands for which value of its alert.
+//!
+//! Only what is listed here is filled in. `NODE`, for example, is often another node than that of the alert, and the label `namespace` may
+//! be that of an exporter.
+
+use gjallarhorn_engine::Labels;
+
+/// Where a value comes from.
+#[derive(Clone, Copy, Debug)]
+enum Source {
+    Label(&'static str),
+    /// The label `exported_namespace`, which Prometheus makes if the exporter has a namespace too; otherwise `namespace`.
+    Namespace,
+    /// The label `instance` without its port.
+    Host,
+    /// The guid of the disk in the commands of the annotation `action`.
+    Guid,
+    /// The label `data` of a dataset.
+    Dataset,
+    /// The part of `NAMESPACE/NAME` in the label `data` of a claim.
+    Claim(usize),
+}
+use Source::{Claim, Dataset, Guid, Host, Label, Namespace};
+
+const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed";
+const UNCOVERED: &str = "BackupMissing BackupDataDropped";
+const WORKLOADS: &str = "AppDown AppUpdateFailed AppOutOfMemory VolumeFull CronJobFailing";
+
+/// The runbooks (`Zfs*`: all that begin so), the text that ends with the placeholder, and its value.
+const VALUES: [(&str, &str, Source); 26] = [
+    ("Zfs*", "POOL", Label("pool")),
+    ("ZfsQuotaNearlyFull", "DATASET", Label("dataset")),
+    (WITH_GUID, "OLD", Guid),
+    // In `/dev/disk/by-id/DISK` it is a name, which the alert does not have.
+    ("ZfsPoolDegraded ZfsRedundancyExhausted ZfsSpareFailed", "POOL DISK", Guid),
+    (UNCOVERED, "DATASET", Dataset),
+    (UNCOVERED, "NAMESPACE", Claim(0)),
+    (UNCOVERED, "NAME", Claim(1)),
+    ("BackupVerifyOverdue", "--target NAME", Label("target")),
+    ("BackupStoreUnavailable", "NAME", Label("store")),
+    (WORKLOADS, "NAMESPACE", Label("namespace")),
+    ("AppUpdateFailed", "deployment NAME", Label("app")),
+    ("AppOutOfMemory", "NAME", Label("pod")),
+    ("VolumeFull", "NAME", Label("persistentvolumeclaim")),
+    ("CronJobFailing", "cronjob/NAME", Label("cronjob")),
+    ("CertificateNotRenewed SealedSecretFailed", "NAMESPACE", Namespace),
+    ("FluxStuck", "NAMESPACE", Label("exported_namespace")),
+    ("CertificateNotRenewed SealedSecretFailed FluxStuck ArgoAppStuck HostUnitFailed", "NAME", Label("name")),
+    ("HostUnitFailed", "UNIT", Label("name")),
+    ("ExporterDown KubeNodeDown", "HOST", Host),
+    ("KubeNodeDown", "node NAME", Label("instance")),
+    ("KubeNodeDown", "drain NODE", Label("instance")),
+    ("SourceStale", "ROLE", Label("role")),
+    ("NodeListMismatch RoleTableDiffers", "NODE", Label("node")),
+    ("GhostMember", "remove-node NODE", Label("node")),
+    ("PartialPartition", "-vz PEER", Label("node")),
+    ("StoreGap StoreCorrupt NodeNotConform NodeMemoryCgroupOff", "safe-to-stop NODE", Host),
+];
+
+/// What is known of an alert.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::pages) struct Values<'a> {
+    pub(in crate::pages) labels: &'a Labels,
+    /// Its annotation `action`.
+    pub(in crate::pages) action: &'a str,
+}
+
+impl<'a> Values<'a> {
+    /// The value of the placeholder `name` at the end of `text` in a runbook, as it is in the alert.
+    pub(super) fn get(self, runbook: &str, text: &str, name: &str) -> Option<&'a str> {
+        let is_named =
+            |pattern: &str| pattern.strip_suffix('*').map_or(pattern == runbook, |start| runbook.starts_with(start));
+        let is_whole = |end: &str| end.rsplit([' ', '/']).next() == Some(name);
+        let row = VALUES
+            .iter()
+            .find(|(runbooks, end, _)| text.ends_with(end) && is_whole(end) && runbooks.split(' ').any(is_named));
+        let label = |name: &str| self.labels.get(name).map(String::as_str).filter(|value| !value.is_empty());
+        let data = |kind: &str| label("data").filter(|_| label("type") == Some(kind));
+        match row?.2 {
+            Label(name) => label(name),
+            Namespace => label("exported_namespace").or(label("namespace")),
+            Host => label("instance").map(crate::names::without_port),
+            Guid => self.guid(label("pool")?),
+            Dataset => data("dataset"),
+            Claim(part) => data("claim")?.split_once('/').map(|(namespace, name)| [namespace, name][part]),
+        }
+    }
+
+    /// The disk in commands such as `zpool replace tank 9184716305528843071 NEW`, if all name the same.
+    fn guid(self, pool: &str) -> Option<&'a str> {
+        let guid = |command: &'a str| match command.split(' ').collect::<Vec<_>>()[..] {
+            ["zpool", "replace" | "online" | "clear" | "remove", named, guid, ..] if named == pool => {
+                Some(guid).filter(|guid| guid.parse::<u64>().is_ok())
+            }
+            _ => None,
+        };
+        let mut guids = self.action.split('`').skip(1).step_by(2).filter_map(guid);
+        let first = guids.next()?;
+        guids.all(|other| other == first).then_some(first)
+    }
+}
+
+#[cfg(test)]
+pub(super) fn rows() -> impl Iterator<Item = (&'static str, &'static str)> {
+    VALUES.iter().flat_map(|(runbooks, end, _)| runbooks.split(' ').map(move |runbook| (runbook, *end)))
+}

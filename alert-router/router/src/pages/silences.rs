@@ -1,0 +1,55 @@
+//! Makes and ends the silences of a group in Alertmanager.
+
+use anyhow::{Context as _, Result, ensure};
+use gjallarhorn_engine::{Labels, Suppression, Timestamp};
+
+use crate::api::alertmanager::Alertmanagers;
+
+/// The most silences that one button makes.
+const MAX_SILENCES: usize = 100;
+
+/// Makes one silence for each alert, in place of our earlier ones. The labels that they share would also match alerts that nobody has seen.
+pub(super) async fn make(
+    alertmanagers: Option<&Alertmanagers>,
+    mut alerts: Vec<Labels>,
+    until: Timestamp,
+) -> Result<()> {
+    let alertmanagers = alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
+    let known = alertmanagers.ask_any().await?;
+    alerts.retain(|labels| known.has(labels));
+    let count = alerts.len();
+    ensure!(
+        count > 0,
+        "Alertmanager does not have this alert. If Grafana or another program sent it, silence it there"
+    );
+    ensure!(count <= MAX_SILENCES, "These are {count} alerts. Make one silence for them in Alertmanager");
+    let earlier = alertmanagers.own_silences(&alerts).await?;
+    for (done, labels) in alerts.iter().enumerate() {
+        let id = alertmanagers
+            .silence(labels, until)
+            .await
+            .with_context(|| format!("{done} of {count} alerts are silenced"))?;
+        tracing::info!(id, "silenced in Alertmanager");
+    }
+    for id in earlier.keys() {
+        alertmanagers.expire(id).await.context("The new silence is made, but an earlier one still holds")?;
+    }
+    Ok(())
+}
+
+/// Ends our silences of these alerts.
+pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
+    let alertmanagers = alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
+    for id in alertmanagers.own_silences(alerts).await?.keys() {
+        alertmanagers.expire(id).await?;
+        tracing::info!(id, "silence ended in Alertmanager");
+    }
+    // If one of them does not answer, the next comparison finds such a silence.
+    let known = alertmanagers.ask().await.unwrap_or_default();
+    let mut own = known.alerts().filter(|alert| alerts.contains(&alert.labels));
+    ensure!(
+        !own.any(|alert| matches!(alert.suppression(&known.silences), Some(Suppression::Silenced(_)))),
+        "A silence that somebody made in Alertmanager still holds. It may be about other alerts too, so end it there"
+    );
+    Ok(())
+}

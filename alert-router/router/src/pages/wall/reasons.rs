@@ -1,0 +1,68 @@
+//! Why a tile is yellow or red: the alerts about it, in a few words each.
+
+use gjallarhorn_engine::{FiringGroup, Labels};
+
+use super::tile::{Kind, State, Tile};
+use crate::pages::problems::{page_path, without_mark};
+
+/// The most reasons on a tile.
+const SHOWN: usize = 2;
+/// The most characters of one.
+const LONGEST: usize = 48;
+
+/// One reason, and the path of its alert's page if the router has that.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Reason {
+    pub(super) words: String,
+    pub(super) path: Option<String>,
+}
+
+/// The reasons of a tile, the worst first.
+pub(super) fn of(tile: &Tile, groups: &[FiringGroup]) -> Vec<Reason> {
+    if tile.kind == Kind::Alert || tile.state < State::Warning {
+        return Vec::new();
+    }
+    let mut alerts: Vec<_> = tile.alerts.iter().collect();
+    alerts.sort_by_key(|alert| (std::cmp::Reverse(alert.state), alert.is_pending));
+    let mut reasons: Vec<Reason> = Vec::new();
+    for alert in alerts {
+        let group = groups.iter().find(|group| !alert.is_pending && contains(group, &alert.labels));
+        let name = || spaced(alert.labels.get("alertname").map_or("", String::as_str));
+        let words: String =
+            group.map_or_else(name, clause).chars().filter(|letter| !letter.is_control()).take(LONGEST).collect();
+        let reason =
+            Reason { words: words + if alert.is_pending { " (pending)" } else { "" }, path: group.map(page_path) };
+        if !reason.words.is_empty() && !reasons.contains(&reason) {
+            reasons.push(reason);
+        }
+    }
+    if reasons.len() > SHOWN {
+        let words = format!("+{} more", reasons.drain(SHOWN..).count());
+        reasons.push(Reason { words, path: None });
+    }
+    reasons
+}
+
+/// Whether a group is about just this kind of alert, in the same place. Its alerts may have further labels from Prometheus.
+fn contains(group: &FiringGroup, alert: &Labels) -> bool {
+    let agrees = |(name, value): (&String, &String)| {
+        name == "severity" || group.shared_labels.get(name).is_none_or(|own| own == value)
+    };
+    group.shared_labels.contains_key("alertname") && alert.iter().all(agrees)
+}
+
+/// `swap is on again`, of `odin: swap is on again (zram0), so …`.
+fn clause(group: &FiringGroup) -> String {
+    let line = without_mark(group);
+    let text = line.split_once(": ").map_or(line, |(_, text)| text);
+    let end = [", ", ". ", " (", ": "].iter().filter_map(|end| text.find(end)).min();
+    text[..end.unwrap_or(text.len())].to_owned()
+}
+
+/// `node swap on`, of `NodeSwapOn`.
+fn spaced(name: &str) -> String {
+    let after = |(before, letter): (char, char)| {
+        (before.is_lowercase() && letter.is_uppercase()).then_some(' ').into_iter().chain(letter.to_lowercase())
+    };
+    std::iter::once(' ').chain(name.chars()).zip(name.chars()).flat_map(after).collect()
+}
