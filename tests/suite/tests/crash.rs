@@ -1,83 +1,167 @@
-//! The router is killed at seeded points of a storm, and its journal taken away: nothing acknowledged is lost.
+//! The router is killed at seeded points of a storm: nothing acknowledged is lost.
 
-use std::collections::BTreeSet;
-use std::time::Duration;
+#![expect(clippy::disallowed_methods, reason = "the delay of alerts and the memory of programs are measured")]
 
-use anyhow::{Context, Result};
-use gjallarhorn_rig::chain::{Router, Wiring};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context, Result, ensure};
+use gjallarhorn_rig::chain::{Alertmanager, Router};
 use gjallarhorn_rig::dice::Dice;
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
+use gjallarhorn_rig::http;
+use gjallarhorn_rig::place::temporary;
 use gjallarhorn_rig::wait::{unix_now, until};
-use gjallarhorn_suite::webhook::{Alert, body};
+use gjallarhorn_suite::webhook::body;
+use serde_json::{Value, json};
 
-const GROUPS: u64 = 50;
-const ALERTS: u64 = 4;
+use crate::storm::{Storm, Target, named};
+
+const SMALL: Storm = Storm { groups: 50, alerts: 4 };
+const LARGE: Storm = Storm { groups: 500, alerts: 20 };
 const KILLS: usize = 10;
 /// Everything told, at the pace the peer allows, on a busy machine.
 const TOLD: Duration = Duration::from_secs(240);
-
-/// An alert with a word in it that no other has.
-fn alert(group: u64, number: u64) -> Alert {
-    let map = |pairs: &[(&str, String)]| pairs.iter().map(|(a, b)| ((*a).to_owned(), b.clone())).collect();
-    let severity = if group.is_multiple_of(2) { "critical" } else { "warning" };
-    let word = word(group, number);
-    Alert {
-        labels: map(&[
-            ("alertname", format!("Storm{group:02}")),
-            ("instance", format!("host-{group:02}")),
-            ("severity", severity.to_owned()),
-            ("disk", word.clone()),
-        ]),
-        annotations: map(&[(
-            "summary",
-            format!("host-{group:02}: disk {word} is gone, can lose {number} more. Replace it"),
-        )]),
-        starts_at: "2026-01-05T02:10:00Z".to_owned(),
-        ends_at: None,
-    }
-}
-
-fn word(group: u64, number: u64) -> String {
-    format!("d{group:02}x{number}q")
-}
-
-/// What a sender hands in: each group fires, and every third partly resolves.
-fn storm() -> Vec<Vec<Alert>> {
-    let group = |group| (0..ALERTS).map(move |number| alert(group, number)).collect::<Vec<_>>();
-    let fires = (0..GROUPS).map(group);
-    let ends = (0..GROUPS).step_by(3).map(|number| {
-        let mut alerts = group(number);
-        alerts.iter_mut().take(2).for_each(|one| *one = one.over("2026-01-05T02:20:00Z"));
-        alerts
-    });
-    fires.chain(ends).collect()
-}
+/// From the 200 of its webhook until a critical alert has arrived.
+const CRITICAL: Duration = Duration::from_secs(60);
 
 #[test]
 fn killed_ten_times_in_a_storm_and_nothing_acknowledged_is_lost() -> Result<()> {
-    let seed = seed();
-    let peer = Peer::start(Limits::brisk())?;
-    let wiring = Wiring { settle: "0s", ..Wiring::default() }.to_discord(&peer);
-    let mut router = Router::prepare(&wiring)?;
-    router.start()?;
-    let storm = storm();
-    let mut dice = Dice::new(seed);
-    let kills = points(&mut dice, storm.len() as u64);
-    println!("seed {seed}, killed before the webhooks {kills:?}");
-    for (number, alerts) in storm.iter().enumerate() {
-        if kills.contains(&(number as u64)) {
-            strike(&mut router, &peer, &mut dice)?;
-        }
-        let reply = router.post(&body(alerts)).context("the router does not answer")?;
-        assert_eq!(reply.status, 200, "{}", reply.text());
-    }
-    until("every acknowledged alert", TOLD, || untold(&peer).is_empty().then_some(()))
-        .with_context(|| format!("seed {seed}, never told: {:?}\n{}", untold(&peer), router.log()))?;
-    let tally = peer.tally();
-    assert_eq!((tally.avoidable, tally.refused), (0, 0), "seed {seed}: {tally:?}");
+    let target = Target::Discord(Peer::start(Limits::brisk())?);
+    survive(SMALL, &target, "discord")?;
+    let Target::Discord(peer) = &target else { unreachable!() };
     let twice = duplicates(&peer.messages());
-    assert!(twice.len() <= KILLS, "seed {seed}: {} told twice: {twice:#?}", twice.len());
+    assert!(twice.len() <= KILLS, "{} told twice: {twice:#?}", twice.len());
     Ok(())
+}
+
+/// Two tests for each target: with kills, and beside Alertmanager.
+macro_rules! ten_thousand {
+    ($($module:ident: $name:literal),*) => {
+        mod ten_thousand {$(
+            mod $module {
+                #[test]
+                #[ignore = "needs a minute"]
+                fn none_is_lost_in_ten_kills_and_each_critical_one_arrives_within_a_minute() -> anyhow::Result<()> {
+                    let slowest = crate::crash::survive(crate::crash::LARGE, &crate::storm::Target::start($name)?, $name)?;
+                    anyhow::ensure!(slowest <= crate::crash::CRITICAL, "a critical alert took {slowest:?}");
+                    Ok(())
+                }
+
+                #[test]
+                #[ignore = "needs Alertmanager"]
+                fn all_arrive_through_alertmanager_and_the_memory_of_both_is_printed() -> anyhow::Result<()> {
+                    crate::crash::beside_alertmanager($name)
+                }
+            }
+        )*}
+    };
+}
+ten_thousand!(discord: "discord", mail: "mail", ntfy: "ntfy", slack: "slack", slack_webhook: "slack webhook", telegram: "telegram");
+
+/// Sends a storm with kills, and waits until all of it has arrived. Returns how long the slowest critical alert took.
+fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
+    let (seed, folder, webhooks) = (seed(), temporary()?, storm.webhooks());
+    let mut router = target.router(folder.path())?;
+    let mut dice = Dice::new(seed);
+    let kills = points(&mut dice, webhooks.len() as u64);
+    println!("seed {seed}, killed before the webhooks {kills:?}");
+    let (has_failed, mut accepted) = (AtomicBool::new(false), Vec::new());
+    let arrived = std::thread::scope(|scope| {
+        let watcher = scope.spawn(|| watch(storm, target, name, &has_failed));
+        let sent = webhooks.iter().zip(0..).try_for_each(|(alerts, number)| {
+            if kills.contains(&number) {
+                strike(&mut router, target, &mut dice)?;
+            }
+            let reply = router.post(&body(alerts)).context("the router does not answer")?;
+            ensure!(reply.status == 200, "{}", reply.text());
+            accepted.push(Instant::now());
+            Ok(())
+        });
+        has_failed.store(sent.is_err(), Ordering::Relaxed);
+        sent.and(watcher.join().ok().context("the watcher has failed")?)
+    });
+    let arrived = arrived.with_context(|| format!("seed {seed}\n{}", router.log()))?;
+    ensure!(target.mistakes() == 0, "seed {seed}: requests were invalid or came too early");
+    let critical = accepted.iter().zip(0..storm.groups).step_by(2);
+    let delays = critical.map(|(accepted, group)| arrived[&group].saturating_duration_since(*accepted));
+    let slowest = delays.max().context("no critical alert")?;
+    let (alerts, messages) = (storm.groups * storm.alerts, target.texts().len());
+    println!("{name}: {alerts} alerts in {messages} messages and files; the slowest critical one took {slowest:.1?}");
+    Ok(slowest)
+}
+
+/// When each group had arrived whole.
+fn watch(storm: Storm, target: &Target, name: &str, has_failed: &AtomicBool) -> Result<BTreeMap<u64, Instant>> {
+    let (mut arrived, mut requests, started) = (BTreeMap::new(), 0, Instant::now());
+    while (arrived.len() as u64) < storm.groups && !has_failed.load(Ordering::Relaxed) {
+        ensure!(started.elapsed() < TOLD, "{} of {} groups have arrived", arrived.len(), storm.groups);
+        std::thread::sleep(Duration::from_secs(1));
+        if std::mem::replace(&mut requests, target.requests()) == requests {
+            continue;
+        }
+        let (texts, now) = (target.texts(), Instant::now());
+        let told: BTreeSet<(u64, u64)> = texts.iter().flat_map(|text| named(text)).collect();
+        // A webhook of Slack takes no file, so most alerts of a digest are only counted.
+        let is_counted = name == "slack webhook"
+            && texts.iter().map(|text| counted(text)).sum::<u64>() >= storm.groups * storm.alerts;
+        for group in (0..storm.groups)
+            .filter(|group| is_counted || told.range((*group, 0)..(group + 1, 0)).count() as u64 == storm.alerts)
+        {
+            arrived.entry(group).or_insert(now);
+        }
+    }
+    Ok(arrived)
+}
+
+/// The alerts that a message names or counts.
+fn counted(text: &str) -> u64 {
+    let more = text.lines().find_map(|line| line.strip_prefix("… and ")?.strip_suffix(" more")?.parse().ok());
+    named(text).len() as u64 + more.unwrap_or(0)
+}
+
+/// A real Alertmanager gets the storm in ten seconds, and sends it on.
+fn beside_alertmanager(name: &str) -> Result<()> {
+    let (target, folder) = (Target::start(name)?, temporary()?);
+    let router = target.router(folder.path())?;
+    let webhook = json!({"url": router.url("/v1/alertmanager"), "http_config": {"authorization": {"credentials": router.token()}}});
+    let route = json!({"receiver": "router", "group_by": ["alertname", "instance"], "group_wait": "1s", "group_interval": "5s"});
+    let alertmanager = Alertmanager::configured(
+        &json!({"route": route, "receivers": [{"name": "router", "webhook_configs": [webhook]}]}).to_string(),
+    )?;
+    let processes = [router.pid().context("the router does not run")?, alertmanager.pid()];
+    let report = |what: &str, key: &str| {
+        let [ours, theirs] = processes.map(|pid| kibibytes(pid, key));
+        let (ours, theirs) = (ours?, theirs?);
+        println!("{name}: {what} {ours} KiB, {:.2} times Alertmanager's {theirs} KiB", ours / theirs);
+        anyhow::Ok(())
+    };
+    report("idle", "VmRSS:")?;
+    for group in 0..LARGE.groups {
+        let alerts: Value = LARGE
+            .group(group)
+            .iter()
+            .map(|alert| json!({"labels": alert.labels, "annotations": alert.annotations}))
+            .collect();
+        let url = format!("http://127.0.0.1:{}/api/v2/alerts", alertmanager.port);
+        ensure!(http::post(&url, &[], alerts.to_string().as_bytes())?.status == 200);
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    watch(LARGE, &target, name, &AtomicBool::new(false))?;
+    ensure!(target.mistakes() == 0, "requests were invalid or came too early");
+    report("peak", "VmHWM:")
+}
+
+/// A number of a process's status.
+fn kibibytes(pid: u32, key: &str) -> Result<f64> {
+    let status = std::fs::read_to_string(format!("/proc/{pid}/status"))?;
+    Ok(status
+        .lines()
+        .find_map(|line| line.strip_prefix(key)?.strip_suffix("kB"))
+        .context("no such line")?
+        .trim()
+        .parse()?)
 }
 
 /// Ten different webhooks before which the router is killed.
@@ -91,27 +175,20 @@ fn points(dice: &mut Dice, below: u64) -> BTreeSet<u64> {
 
 /// Kills the router at a moment that depends on what it is doing: as the peer receives one of its next requests, or at once
 /// when none comes.
-fn strike(router: &mut Router, peer: &Peer, dice: &mut Dice) -> Result<()> {
-    let before = peer.requests().len();
+fn strike(router: &mut Router, target: &Target, dice: &mut Dice) -> Result<()> {
+    let before = target.requests();
     let further = usize::try_from(dice.below(3)).unwrap_or(0);
     drop(until("a request to be killed in", Duration::from_secs(1), || {
-        (peer.requests().len() >= before + further).then_some(())
+        (target.requests() >= before + further).then_some(())
     }));
     router.kill()?;
-    peer.client_restarted();
+    target.forgive();
     router.start()
 }
 
 /// A seed of its own for every run, printed, or the one that `GJALLARHORN_SEED` names.
 fn seed() -> u64 {
     std::env::var_os("GJALLARHORN_SEED").and_then(|seed| seed.to_str()?.parse().ok()).unwrap_or_else(unix_now)
-}
-
-/// The words of alerts that no message, card or file has said.
-fn untold(peer: &Peer) -> Vec<String> {
-    let said: String = peer.messages().iter().map(Message::everything).collect();
-    let all = (0..GROUPS).flat_map(|group| (0..ALERTS).map(move |number| word(group, number)));
-    all.filter(|word| !said.contains(word.as_str())).collect()
 }
 
 /// New messages that say the same as an earlier one.

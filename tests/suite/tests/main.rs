@@ -4,11 +4,13 @@
 //! between `make test-system` and `make prove`.
 
 mod actions;
+mod alert_page;
 mod alert_settings;
 mod backup;
 mod bad_input;
 mod chain;
 mod charts;
+mod chats;
 mod clock_set;
 mod contract;
 mod coverage_message;
@@ -17,6 +19,7 @@ mod dashboards;
 mod first_steps;
 mod fortnight;
 mod gaps;
+mod graphs;
 mod guest;
 mod healthy_cluster;
 mod house;
@@ -35,6 +38,7 @@ mod rings;
 mod secrets;
 mod setup;
 mod silenced;
+mod storm;
 mod tls;
 mod troubles;
 mod two_alertmanagers;

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 use gjallarhorn_rig::chain::Alertmanager;
+use gjallarhorn_rig::chat::{self, Chat, Service};
 use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
@@ -92,7 +93,9 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
         terminal.answer(question, "")?;
     }
     terminal.answer(PASSWORD, "planted-mail-password")?;
-    terminal.answer("ntfy topic", "")?;
+    for question in ["ntfy topic", "Slack bot token", "Telegram bot token"] {
+        terminal.answer(question, "")?;
+    }
     terminal.answer("another machine? [y/N]: ", "yes")?;
     terminal.answer("URL of Prometheus, such as http://odin:9090 [none]: ", "http://127.0.0.1:9")?;
     terminal.answer("URL of Prometheus, such as http://odin:9090 [none]: ", "")?;
@@ -128,6 +131,41 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     }
     let written = "listen: [\":19193\"]\nexternal_url: \"http://pi.lan:19193\"\nlogin: true\n";
     assert!(etc.read("router.yaml")?.contains(written), "{}", etc.read("router.yaml")?);
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root"]
+fn slack_and_telegram_are_checked_and_get_the_test_messages() -> Result<()> {
+    let telegram = Chat::start(Service::Telegram(chat::PERSON))?;
+    for service in [Service::SlackBot, Service::SlackWebhook] {
+        let (etc, slack) = (Etc::new()?, Chat::start(service)?);
+        let (secret, token) = (etc.write("secret", &slack.secret())?, etc.write("bot", &telegram.secret())?);
+        let (api, url) = (format!("{}/api", slack.url()), telegram.url());
+        let mut flags = match service {
+            Service::SlackBot => {
+                vec!["--slack-bot-token-file", &secret, "--slack-channel", "#alerts", "--slack-api-url", &api]
+            }
+            _ => vec!["--slack-webhook-url-file", &secret],
+        };
+        flags.extend(["--yes", "--telegram-bot-token-file", &token, "--telegram-api-url", &url]);
+        for (chat, words) in
+            [(&[][..], "written to the bot: 4711 (Ada)"), (&["--telegram-chat-id", "-5"], "chat not found")]
+        {
+            let (code, output) = etc.setup(&[&flags, chat].concat())?;
+            assert!(code == Some(1) && output.contains(words) && !output.contains(chat::SECRET), "{output}");
+        }
+        flags.extend(["--telegram-chat-id", "4711"]);
+        let (code, output) = etc.setup(&flags)?;
+        assert!(
+            code == Some(0) && output.contains("reaches the chat Ada") && !output.contains(chat::SECRET),
+            "{output}"
+        );
+        assert!(!etc.read("router.yaml")?.contains(chat::SECRET) && etc.read("telegram-token")?.contains(chat::SECRET));
+        assert_eq!((slack.messages().len(), slack.mistakes().len()), (3, 0), "{output}");
+    }
+    let silent: Vec<bool> = telegram.messages().iter().map(|message| message.is_silent).collect();
+    assert_eq!(silent, [true, false, false].repeat(2));
     Ok(())
 }
 
