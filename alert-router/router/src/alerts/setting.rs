@@ -85,6 +85,7 @@ impl<'a> Place<'a> {
     fn set(&self, setting: &mut Setting, key: &str, text: &str) -> Result<(), String> {
         let (values, name) = (&mut setting.values, self.name);
         match (key, self.alert.numbers.get(key)) {
+            _ if text.is_empty() => return Err(format!("`{key}` of {name} has no value.")),
             (_, Some(number)) => {
                 let what = if self.alert.threshold.as_deref() == Some(key) {
                     "the threshold".into()

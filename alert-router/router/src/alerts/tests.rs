@@ -78,7 +78,7 @@ fn each_mistake_is_named() {
         ("optional: [PiHot]", "write `PiHot: on`"),
         ("alerts:\n  - PiHot: on", "without dashes"),
         ("alerts:\n  PiHot:\n", "a setting of PiHot is empty"),
-        ("alerts:\n  PiHot: on\n  PiHot: 70", "alerts.yaml:3: `PiHot` is given twice"),
+        ("alerts:\n  PiHot: on\n  PiHot: 70", "alerts.yaml:3: key given twice: `PiHot`"),
         ("alerts:\n  PiHot:\n    for: 1m\n    threshold: 700", "alerts.yaml:4: the threshold of PiHot cannot be `700`"),
     ] {
         let error = Source::parse(text).expect_err(text).to_string();

@@ -156,5 +156,11 @@ fn settings_reach_the_phone_and_no_change_of_them_looks_like_a_recovery() -> Res
     let lines: Vec<String> = home.phone.messages().iter().map(|message| message.content().to_owned()).collect();
     ensure!(!lines.iter().any(|line| line.starts_with("✅ loki") || line.starts_with('❔')), "{lines:#?}");
     println!("{lines:#?}");
+
+    // The setting is deleted, and the shipped rule has not waited long enough.
+    home.apply("PiThrottled: {for: 0s}")?;
+    home.shows("🟠 pi-3", "throttled")?;
+    home.apply("")?;
+    home.never_shows(&["✅ pi", "✅ loki"])?;
     Ok(())
 }

@@ -65,7 +65,7 @@ fn settings_outlast_an_upgrade_of_the_package() -> Result<()> {
 /// From the chart of the last release to this one with settings, and on to a later version with the values that Helm has kept.
 const CHART: &str = r#"
 tools=$("$checkout/tests/rig/peers/manifests.sh")
-kubectl apply --server-side $(printf ' -f %s' $(grep -l 'group: monitoring.coreos.com' "$tools"/crds/*.yaml))
+kubectl apply --server-side $(printf ' -f %s' "$tools"/crds/monitoring.coreos.com_*.yaml)
 kubectl wait --for condition=established --timeout=60s crd --all
 cd "$work"
 mkdir before
