@@ -93,7 +93,7 @@ fn promtool_accepts_every_setting_and_the_chart_makes_the_same_rules() -> Result
             (!numbers.is_empty()).then(|| json!(numbers))
         })
     };
-    let off = for_all(|alert| alert.needed.is_none().then(|| json!(false)))?;
+    let off = for_all(|alert| alert.needed.is_none().then_some(Value::Bool(false)))?;
     let (helm, folder) = (helm()?, temporary()?);
     for settings in [extremes(|one| one.min)?, extremes(|one| one.max)?, off, for_all(exceptions)?] {
         let file = folder.path().join("rules.yaml");

@@ -1,7 +1,5 @@
 //! Settings outlast an upgrade of the package and of the chart.
 
-#![expect(clippy::print_stdout, reason = "the output is the transcript of an upgrade")]
-
 use anyhow::ensure;
 use gjallarhorn_rig::kubernetes::ApiServer;
 use gjallarhorn_rig::place::program;
