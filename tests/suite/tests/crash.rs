@@ -3,7 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "the delay of alerts and the memory of programs are measured")]
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
@@ -21,7 +21,7 @@ use crate::storm::{Storm, Target, named};
 const SMALL: Storm = Storm { groups: 50, alerts: 4 };
 const LARGE: Storm = Storm { groups: 500, alerts: 20 };
 const KILLS: usize = 10;
-/// Everything told, at the pace the peer allows, on a busy machine.
+/// From the last webhook until everything is told, at the pace the peer allows, on a busy machine.
 const TOLD: Duration = Duration::from_secs(240);
 /// From the 200 of its webhook until a critical alert has arrived.
 const CRITICAL: Duration = Duration::from_secs(60);
@@ -67,9 +67,9 @@ fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
     let mut dice = Dice::new(seed);
     let kills = points(&mut dice, webhooks.len() as u64);
     println!("seed {seed}, killed before the webhooks {kills:?}");
-    let (has_failed, mut accepted) = (AtomicBool::new(false), Vec::new());
+    let (sent_at, mut accepted) = (OnceLock::new(), Vec::new());
     let arrived = std::thread::scope(|scope| {
-        let watcher = scope.spawn(|| watch(storm, target, name, &has_failed));
+        let watcher = scope.spawn(|| watch(storm, target, name, &sent_at));
         let sent = webhooks.iter().zip(0..).try_for_each(|(alerts, number)| {
             if kills.contains(&number) {
                 strike(&mut router, target, &mut dice)?;
@@ -79,7 +79,7 @@ fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
             accepted.push(Instant::now());
             Ok(())
         });
-        has_failed.store(sent.is_err(), Ordering::Relaxed);
+        sent_at.get_or_init(|| sent.is_ok().then(Instant::now));
         sent.and(watcher.join().ok().context("the watcher has failed")?)
     });
     let arrived = arrived.with_context(|| format!("seed {seed}\n{}", router.log()))?;
@@ -92,11 +92,17 @@ fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
     Ok(slowest)
 }
 
-/// When each group had arrived whole.
-fn watch(storm: Storm, target: &Target, name: &str, has_failed: &AtomicBool) -> Result<BTreeMap<u64, Instant>> {
-    let (mut arrived, mut requests, started) = (BTreeMap::new(), 0, Instant::now());
-    while (arrived.len() as u64) < storm.groups && !has_failed.load(Ordering::Relaxed) {
-        ensure!(started.elapsed() < TOLD, "{} of {} groups have arrived", arrived.len(), storm.groups);
+/// When each group had arrived whole. `sent_at` is set after the last webhook, to `None` if one has failed.
+fn watch(
+    storm: Storm,
+    target: &Target,
+    name: &str,
+    sent_at: &OnceLock<Option<Instant>>,
+) -> Result<BTreeMap<u64, Instant>> {
+    let (mut arrived, mut requests) = (BTreeMap::new(), 0);
+    while (arrived.len() as u64) < storm.groups && sent_at.get() != Some(&None) {
+        let waited = sent_at.get().copied().flatten().map(|at| at.elapsed()).unwrap_or_default();
+        ensure!(waited < TOLD, "{} of {} groups have arrived", arrived.len(), storm.groups);
         std::thread::sleep(Duration::from_secs(1));
         if std::mem::replace(&mut requests, target.requests()) == requests {
             continue;
@@ -148,7 +154,7 @@ fn beside_alertmanager(name: &str) -> Result<()> {
         ensure!(http::post(&url, &[], alerts.to_string().as_bytes())?.status == 200);
         std::thread::sleep(Duration::from_millis(20));
     }
-    watch(LARGE, &target, name, &AtomicBool::new(false))?;
+    watch(LARGE, &target, name, &OnceLock::from(Some(Instant::now())))?;
     ensure!(target.mistakes() == 0, "requests were invalid or came too early");
     report("peak", "VmHWM:")
 }
