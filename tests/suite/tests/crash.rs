@@ -1,6 +1,7 @@
 //! The router is killed at seeded points of a storm: nothing acknowledged is lost.
 
 #![expect(clippy::disallowed_methods, reason = "the delay of alerts and the memory of programs are measured")]
+#![expect(clippy::print_stdout, reason = "the seed and the figures are printed")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
