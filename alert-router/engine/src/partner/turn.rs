@@ -13,8 +13,10 @@ use crate::time::Timestamp;
 
 /// How long the standby leaves a notification to the primary.
 const WAIT: Duration = Duration::from_secs(20);
-/// The same while it is not clear whether the primary is down, and for a critical alert while it works through a storm.
+/// The same while it is not clear whether the primary is down.
 const LONG_WAIT: Duration = Duration::from_secs(40);
+/// The same for a critical alert while the primary works through a storm.
+const URGENT_STORM_WAIT: Duration = Duration::from_secs(60);
 /// The same for other notifications in a storm.
 const STORM_WAIT: Duration = Duration::from_secs(10 * 60);
 /// After a machine is back, Prometheus and Alertmanager need some time to correct what they have said meanwhile.
@@ -93,7 +95,7 @@ impl Turn {
             None => LONG_WAIT,
             Some(PartnerTarget { waiting: true, delivered: true, failing: false, .. }) => {
                 if is_urgent {
-                    LONG_WAIT
+                    URGENT_STORM_WAIT
                 } else {
                     STORM_WAIT
                 }

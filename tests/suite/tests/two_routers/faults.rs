@@ -1,5 +1,5 @@
 //! Two real Prometheus, a real cluster of Alertmanager and two routers, with the intervals that ship. Several such pairs run side by
-//! side, because they mostly wait. This takes 35 minutes. `GJALLARHORN_SEED` gives other faults.
+//! side, because they mostly wait. This takes 35 minutes and half a core; without that, Prometheus is late. `GJALLARHORN_SEED` gives other faults.
 
 use anyhow::{Result, anyhow, ensure};
 use gjallarhorn_rig::dice::Dice;
@@ -163,43 +163,39 @@ fn with_faults(number: usize, seed: u64, faults: &[(Fault, usize)]) -> Result<Ta
 }
 
 /// Half of the alerts begin at once, the others one after the other.
-fn healthy() -> Result<Tally> {
+#[test]
+#[ignore = "needs root, Prometheus and Alertmanager"]
+fn without_a_fault_each_alert_rings_once() -> Result<()> {
     let mut story = Story::begin()?;
     for number in 0..100 {
         story.break_pool(number % 2 == 0, None);
-        story.pass(if number < 50 { 0 } else { 4 });
+        story.pass(if number < 50 { 0 } else { 3 });
     }
     story.pass(TOLD_WITHIN.as_secs());
     (0..100).for_each(|number| story.repair(number));
     story.wait_for_ends();
-    let others = story.rings("").iter().filter(|ring| ring.content().contains("alert router")).count();
-    let marked = story.rings("possibly repeated").len();
-    let mut tally = story.judge("healthy");
-    if (tally.alerts, tally.duplicates + tally.revived, marked, others) != (100, 0, 0, 0) {
-        tally
-            .mistakes
-            .push(format!("healthy: {} duplicates, {marked} marked, {others} about a router", tally.duplicates));
-    }
-    Ok(tally)
+    let (marked, about_routers) = (story.rings("possibly repeated").len(), story.rings("alert router").len());
+    let tally = story.judge("healthy");
+    assert_eq!(tally.mistakes, [""; 0]);
+    assert_eq!((tally.alerts, tally.duplicates + tally.revived, marked, about_routers), (100, 0, 0, 0));
+    Ok(())
 }
 
 #[test]
 #[ignore = "needs root, Prometheus and Alertmanager"]
-fn each_alert_rings_once_and_no_fault_hides_one() -> Result<()> {
+fn no_fault_hides_an_alert_or_ends_it() -> Result<()> {
     let seed = std::env::var_os("GJALLARHORN_SEED").and_then(|text| text.to_str()?.parse().ok()).unwrap_or(1);
-    let deck = deck(&mut Dice::new(seed));
-    let (healthy, pairs) = std::thread::scope(|scope| {
-        let healthy = scope.spawn(healthy);
+    let (deck, mut all) = (deck(&mut Dice::new(seed)), Tally::default());
+    let pairs: Vec<_> = std::thread::scope(|scope| {
         let start = |(number, faults)| scope.spawn(move || with_faults(number, seed, faults));
         let pairs: Vec<_> = deck.chunks(FAULTS_EACH).enumerate().map(start).collect();
-        (healthy.join(), pairs.into_iter().map(|pair| pair.join()).collect::<Vec<_>>())
+        pairs.into_iter().map(|pair| pair.join()).collect()
     });
-    let (healthy, mut all) = (healthy.map_err(|_| anyhow!("a thread has panicked"))??, Tally::default());
     for pair in pairs {
         all.add(pair.map_err(|_| anyhow!("a thread has panicked"))??);
     }
-    report(&format!("seed {seed}\nhealthy: {healthy:#?}\nwith faults: {all:#?}"));
-    assert_eq!([healthy.mistakes, all.mistakes].concat(), [""; 0]);
+    report(&format!("seed {seed}: {all:#?}"));
+    assert_eq!(all.mistakes, [""; 0]);
     assert_eq!((all.faults, all.unmarked), (FAULTS, 0));
     Ok(())
 }
