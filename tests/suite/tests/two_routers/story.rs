@@ -33,7 +33,7 @@ pub(super) struct Tally {
     pub(super) duplicates: usize,
     /// Alerts that rang twice without the note that says so.
     pub(super) unmarked: usize,
-    /// Rings about an alert that had ended: a restarted Prometheus evaluates its old samples once more.
+    /// Rings about an alert that had ended: a Prometheus that was away still has it.
     pub(super) revived: usize,
     pub(super) false_ends: usize,
     pub(super) slowest: Duration,
@@ -169,8 +169,10 @@ impl Story {
         let (rings, pool) = (self.rings(&trouble.pool), &trouble.pool);
         let tally = &mut self.tally;
         tally.alerts += 1;
-        // The ring about another alert of the group may mention it below its first line.
-        let again = rings.iter().skip(1).filter(|ring| ring.content().contains(pool) || !ring.files.is_empty());
+        // The ring about another alert of the group may mention it in its advice.
+        let names =
+            |ring: &Version| ring.content().lines().any(|line| line.contains(pool) && !line.starts_with("**Do:**"));
+        let again = rings.iter().skip(1).filter(|ring| names(ring) || !ring.files.is_empty());
         let (revived, duplicates): (Vec<_>, Vec<_>) =
             again.partition(|ring| trouble.ended.is_some_and(|ended| ring.at > ended));
         tally.revived += revived.len();
