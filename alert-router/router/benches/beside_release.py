@@ -7,6 +7,7 @@ The programs take turns, each time with a new journal in a temporary folder (TMP
 those of webhooks.py. They are made beforehand, so that the sender leaves the cores to the router. CPU time and bytes are counted
 until the program has ended, so work that it puts off counts too. Prints the medians as a table.
 """
+
 import os
 import re
 import select
@@ -21,8 +22,14 @@ from pathlib import Path
 from webhooks import body, cpu_seconds, free_port, resident_kib
 from written import listens, wait_for, written
 
-ROWS = {"rate": "webhooks a second", "p50": "answer, median, ms", "p99": "answer, p99, ms", "cpu": "CPU time of one, µs",
-        "bytes": "written for one, bytes", "rss": "peak RSS, KiB"}
+ROWS = {
+    "rate": "webhooks a second",
+    "p50": "answer, median, ms",
+    "p99": "answer, p99, ms",
+    "cpu": "CPU time of one, µs",
+    "bytes": "written for one, bytes",
+    "rss": "peak RSS, KiB",
+}
 
 
 def send(port: int, requests: list[bytes], connections: int) -> list[float]:
@@ -48,7 +55,7 @@ def send(port: int, requests: list[bytes], connections: int) -> list[float]:
         for number, _ in poll.poll(60) or sys.exit("the program does not answer"):
             peer, began, answer = waiting.pop(number)
             answer += peer.recv(4096) or sys.exit("the program has closed a connection")
-            if not answer.startswith(b"HTTP/1.1 200"[:len(answer)]):
+            if not answer.startswith(b"HTTP/1.1 200"[: len(answer)]):
                 sys.exit(f"the program answers {answer!r}")
             if not answer.endswith(b"}"):
                 waiting[number] = (peer, began, answer)
@@ -79,8 +86,14 @@ def run(program: str, requests: list[bytes], connections: int) -> dict[str, floa
         cpu, after = cpu_seconds(running.pid) - cpu, written(running.pid)
         running.wait()
     count = len(times)
-    return {"rate": count / took, "p50": times[count // 2] * 1e3, "p99": times[count * 99 // 100] * 1e3, "cpu": cpu / count * 1e6,
-            "bytes": (after - before) / count, "rss": rss}
+    return {
+        "rate": count / took,
+        "p50": times[count // 2] * 1e3,
+        "p99": times[count * 99 // 100] * 1e3,
+        "cpu": cpu / count * 1e6,
+        "bytes": (after - before) / count,
+        "rss": rss,
+    }
 
 
 def main(programs: list[str], rounds: int, webhooks: int, connections: int, alerts: int) -> None:
@@ -90,12 +103,14 @@ def main(programs: list[str], rounds: int, webhooks: int, connections: int, aler
     for number in range(rounds):
         for index in (0, 1) if number % 2 else (1, 0):
             results[index].append(run(programs[index], requests, connections))
-    print(f"{rounds} rounds of {webhooks:,} webhooks with {alerts} alerts each on {connections} connections, "
-          f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}\n")
+    print(
+        f"{rounds} rounds of {webhooks:,} webhooks with {alerts} alerts each on {connections} connections, "
+        f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}\n"
+    )
     print("| | old | new | ratio | its range |\n|---|---|---|---|---|")
     for key, name in ROWS.items():
         old, new = ([result[key] for result in each] for each in results)
-        ratios = [after / before for before, after in zip(old, new)]
+        ratios = [after / before for before, after in zip(old, new, strict=True)]
         medians = (re.sub(r"(?<=\d{3})\.\d$", "", f"{statistics.median(each):,.1f}") for each in (old, new))
         print(f"| {name} | {' | '.join(medians)} | {statistics.median(ratios):.2f} | {min(ratios):.2f} to {max(ratios):.2f} |")
 
@@ -103,4 +118,4 @@ def main(programs: list[str], rounds: int, webhooks: int, connections: int, aler
 if __name__ == "__main__":
     if len(sys.argv) < 3:
         sys.exit(__doc__)
-    main(sys.argv[1:3], *([int(text) for text in sys.argv[3:]] + [7, 20000, 64, 1][len(sys.argv) - 3:]))
+    main(sys.argv[1:3], *([int(text) for text in sys.argv[3:]] + [7, 20000, 64, 1][len(sys.argv) - 3 :]))
