@@ -126,7 +126,7 @@ heartbeat:
 # A second router on another machine: docs/two-routers.md
 partner:
   url: http://pi-2:19193
-  role: primary # or standby, or witness
+  role: witness # of this router; or primary, or standby
   name: pi-2 # in messages; by default the host of the URL
   down_after: 30s
   access: {extra_root_file: /etc/gjallarhorn/ca.pem} # without a token or password here, that of `endpoint` is sent
