@@ -1,0 +1,99 @@
+# Prometheus, Alertmanager, the router and Grafana on one machine. docs/containers.md has the steps.
+name: gjallarhorn
+
+x-gjallarhorn: &gjallarhorn
+  image: localhost/gjallarhorn/gjallarhorn-router:0.2.0
+  pull_policy: never
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+
+services:
+  # These two write files and end. They run as root, who owns a new volume.
+  rules:
+    <<: *gjallarhorn
+    user: "0:0"
+    network_mode: none
+    command: [alerts, apply, /var/lib/gjallarhorn-rules, --settings, /etc/gjallarhorn-settings/alerts.yaml]
+    volumes:
+      - ./alerts.yaml:/etc/gjallarhorn-settings/alerts.yaml:ro
+      - rules:/var/lib/gjallarhorn-rules
+
+  dashboards:
+    <<: *gjallarhorn
+    user: "0:0"
+    network_mode: none
+    command: [dashboards, /var/lib/gjallarhorn-dashboards, --force]
+    volumes:
+      - dashboards:/var/lib/gjallarhorn-dashboards
+
+  router:
+    <<: *gjallarhorn
+    restart: unless-stopped
+    command: [serve]
+    ports: ["19193:19193"]
+    environment:
+      # The quiet hours are by this time zone.
+      TZ: ${TZ:-UTC}
+    secrets: [token, discord-url]
+    volumes:
+      - ./router.yaml:/etc/gjallarhorn/router.yaml:ro
+      - ./alerts.yaml:/etc/gjallarhorn/alerts.yaml:ro
+      - router:/var/lib/gjallarhorn-router
+
+  alertmanager:
+    image: quay.io/prometheus/alertmanager:v0.28.1
+    restart: unless-stopped
+    command:
+      - --config.file=/etc/alertmanager/alertmanager.yml
+      - --storage.path=/alertmanager
+      - --cluster.listen-address=
+    # It has no password, and neither has Prometheus.
+    ports: ["127.0.0.1:9093:9093"]
+    secrets: [token]
+    volumes:
+      - ./alertmanager.yml:/etc/alertmanager/alertmanager.yml:ro
+      - alertmanager:/alertmanager
+
+  prometheus:
+    image: quay.io/prometheus/prometheus:v2.53.3
+    restart: unless-stopped
+    command:
+      - --config.file=/etc/prometheus/prometheus.yml
+      - --storage.tsdb.path=/prometheus
+    ports: ["127.0.0.1:9090:9090"]
+    extra_hosts: ["host.docker.internal:host-gateway"]
+    depends_on:
+      rules: {condition: service_completed_successfully}
+    volumes:
+      # The whole folder, so that it sees a list of hosts that an editor has replaced.
+      - ./prometheus:/etc/prometheus:ro
+      - rules:/var/lib/gjallarhorn-rules:ro
+      - prometheus:/prometheus
+
+  grafana:
+    image: docker.io/grafana/grafana:12.1.0
+    restart: unless-stopped
+    ports: ["3000:3000"]
+    environment:
+      GF_SECURITY_ADMIN_PASSWORD__FILE: /run/secrets/grafana-password
+    secrets: [grafana-password]
+    depends_on:
+      dashboards: {condition: service_completed_successfully}
+    volumes:
+      - ./grafana:/etc/grafana/provisioning:ro
+      - dashboards:/var/lib/gjallarhorn-dashboards:ro
+      - grafana:/var/lib/grafana
+
+secrets:
+  token: {file: ./secrets/token}
+  discord-url: {file: ./secrets/discord-url}
+  grafana-password: {file: ./secrets/grafana-password}
+
+volumes:
+  rules:
+  dashboards:
+  router:
+  alertmanager:
+  prometheus:
+  grafana:
