@@ -13,7 +13,7 @@ use crate::targets::setup::scalar;
 
 /// The sections that can be changed, in the order in which they are appended.
 fn sections() -> impl Iterator<Item = &'static str> {
-    let before = ["listen", "external_url", "login", "prometheus", "alertmanagers", "state_dir", "endpoint"];
+    let before = ["listen", "external_url", "login", "prometheus", "alertmanagers", "partner", "state_dir", "endpoint"];
     before.into_iter().chain(Config::KINDS.iter().copied()).chain(["heartbeat"])
 }
 
@@ -111,6 +111,7 @@ fn copy(from: &Config, to: &mut Config, name: &str) {
         "login" => to.login = from.login,
         "prometheus" => to.prometheus.clone_from(&from.prometheus),
         "alertmanagers" => to.alertmanagers.clone_from(&from.alertmanagers),
+        "partner" => to.partner.clone_from(&from.partner),
         "state_dir" => to.state_dir.clone_from(&from.state_dir),
         "endpoint" => to.endpoint.clone_from(&from.endpoint),
         "heartbeat" => to.heartbeat.clone_from(&from.heartbeat),
@@ -129,6 +130,13 @@ fn section(config: &Config, name: &str) -> String {
         "alertmanagers" if !config.alertmanagers.is_empty() => {
             format!("alertmanagers: [{}]\n", list(&config.alertmanagers))
         }
+        "partner" => config.partner.as_ref().map_or_else(String::new, |partner| {
+            format!(
+                "partner: {{url: {}, role: {}}}\n",
+                scalar(&partner.url),
+                format!("{:?}", partner.role).to_lowercase()
+            )
+        }),
         "state_dir" if config.state_dir != defaults.state_dir => {
             format!("state_dir: {}\n", scalar(&config.state_dir.display().to_string()))
         }

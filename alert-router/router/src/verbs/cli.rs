@@ -246,6 +246,18 @@ pub struct SetupOptions {
     /// URL at which your phone reaches this router, for the buttons in a message [default: by this machine's address]
     #[arg(long, value_name = "URL")]
     pub external_url: Option<String>,
+    /// A second machine that monitors the same hosts, and sends what this one does not. Set this one up first
+    #[arg(long, value_name = "HOST")]
+    pub partner: Option<String>,
+    /// This is the second machine, and --partner names the first
+    #[arg(long, requires = "partner")]
+    pub standby: bool,
+    /// File with the token of the partner
+    #[arg(long, value_name = "FILE", requires = "partner")]
+    pub token_file: Option<PathBuf>,
+    /// Only report when the router on this machine stops to answer; needs no Prometheus here
+    #[arg(long, value_name = "HOST", conflicts_with_all = ["hosts", "remove", "partner"])]
+    pub witness: Option<String>,
     // These fields were released. They take the values of flags that the kinds declare, and `target_flags` gives them back.
     /// The value of `--discord-webhook-url-file`.
     #[arg(from_global)]

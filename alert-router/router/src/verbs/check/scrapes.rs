@@ -72,7 +72,7 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
     let ours: Vec<&Target> =
         prometheus.targets.iter().filter(|target| target.labels.origin.job.contains(JOB)).collect();
     if ours.is_empty() && prometheus.roles.is_empty() {
-        let what = "no gjallarhorn-exporter is scraped, so nothing is monitored. Add this job to prometheus.yml, and reload it:";
+        let what = "no gjallarhorn-exporter is scraped, so nothing is monitored. Run `setup HOST...`, or add this job to prometheus.yml, and reload it:";
         findings.push(Finding::new(what, format!("scrape_configs:\n{}", scrape_job(JOB, 19134))));
     }
     for target in ours.iter().filter(|target| target.health == "down") {

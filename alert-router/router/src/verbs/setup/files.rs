@@ -114,8 +114,8 @@ pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) ->
     let mut changes: Vec<Change> =
         setup.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
     for token in new.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
-        if !old.endpoint.bearer_token_files.iter().any(|file| Path::new(&file.to_string()) == token) && !token.exists()
-        {
+        let is_old = old.endpoint.bearer_token_files.iter().any(|file| Path::new(&file.to_string()) == token);
+        if !is_old && !token.exists() && changes.iter().all(|change| change.path() != token) {
             changes.push(Change::Secret(token, new_token()?));
         }
     }

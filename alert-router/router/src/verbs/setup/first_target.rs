@@ -24,7 +24,7 @@ const GMAIL: &str = "smtp.gmail.com";
 pub(super) fn ask_until_set(config: &mut Config, setup: &mut Setup) -> Result<()> {
     print(CHOICES);
     loop {
-        let Some(answer) = ask_secret("URL or address", "none")? else {
+        let Some(answer) = ask_secret("URL, token or address", "none")? else {
             bail!("nothing was changed: alerts need a place to go to");
         };
         match take(config, setup, answer) {
@@ -36,27 +36,23 @@ pub(super) fn ask_until_set(config: &mut Config, setup: &mut Setup) -> Result<()
 
 fn take(config: &mut Config, setup: &mut Setup, answer: Secret) -> Result<()> {
     let text = answer.reveal().trim_matches(['"', '\'']);
-    let is_telegram = text.split_once(':').is_some_and(|(bot, _)| bot.parse::<u64>().is_ok());
-    if is_telegram || text.starts_with("xoxb-") || text.starts_with("https://hooks.slack") {
-        setup.typed = Some(Secret::new(text));
-        return match is_telegram {
-            true => config.telegram.set_up(&Default::default(), setup),
-            false => config.slack.set_up(&Default::default(), setup),
-        };
-    }
-    let Some((_, place)) = text.split_once("://") else {
-        if !text.contains('@') {
-            bail!("This is neither a URL, which begins with https://, nor a token or a mail address.");
+    let place = text.split_once("://").map(|(_, place)| place);
+    let is_telegram = text.split_once(':').is_some_and(|(bot, _)| bot.trim_start_matches("bot").parse::<u64>().is_ok());
+    // Slack and Telegram ask for the channel.
+    let mut own = Setup { asks: true, typed: Some(Secret::new(text)), ..setup.clone() };
+    match place.map(|place| (place.split('/').next().unwrap_or_default(), place)) {
+        Some((host, _)) if host.contains("slack") => config.slack.set_up(&Default::default(), &mut own),
+        Some((host, place)) if host.contains("discord") || place.contains("/webhooks/") => {
+            config.discord.set_up(&Default::default(), &mut own)
         }
-        return mail(config, setup, text);
-    };
-    let host = place.split('/').next().unwrap_or_default();
-    setup.typed = Some(Secret::new(text));
-    if host.contains("discord") || place.contains("/webhooks/") {
-        config.discord.set_up(&Default::default(), setup)
-    } else {
-        config.ntfy.set_up(&Default::default(), setup)
-    }
+        Some(_) => config.ntfy.set_up(&Default::default(), &mut own),
+        None if text.starts_with("xox") => config.slack.set_up(&Default::default(), &mut own),
+        None if is_telegram => config.telegram.set_up(&Default::default(), &mut own),
+        None if text.contains('@') => mail(config, &mut own, text),
+        None => bail!("This is no URL, which begins with https://, no token of a bot and no mail address."),
+    }?;
+    setup.secrets = own.secrets;
+    Ok(())
 }
 
 /// Mail from an address to itself.

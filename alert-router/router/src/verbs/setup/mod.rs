@@ -10,6 +10,7 @@ mod disk;
 mod files;
 mod first_target;
 mod host;
+mod partner;
 mod questions;
 mod servers;
 mod service;
@@ -53,7 +54,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
             return WRONG.into();
         }
     };
-    let names_hosts = !flags.hosts.is_empty() || !flags.remove.is_empty();
+    let names_hosts = !flags.hosts.is_empty() || !flags.remove.is_empty() || flags.partner.is_some();
     let done = match (flags.undo, names_hosts) {
         (true, true) => {
             print(
@@ -84,15 +85,13 @@ fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) ->
         return Ok(());
     }
     files::left_to_person(path, &edited)?;
-    if flags.dry_run {
-        print(&alertmanager::instructions(&new));
-        return Ok(());
+    if !flags.dry_run {
+        ring(path, flags)?;
+        if new.login == Some(true) {
+            print(LOGIN);
+        }
     }
-    ring(path, flags)?;
-    if new.login == Some(true) {
-        print(LOGIN);
-    }
-    if !host::is_set_up(path) {
+    if !host::is_set_up(path) && !partner::is_witness(&new) {
         print(&alertmanager::instructions(&new));
     }
     Ok(())

@@ -3,7 +3,7 @@
 use anyhow::{Result, bail};
 use gjallarhorn_service::runtime;
 
-use super::servers;
+use super::{partner, servers};
 use crate::config::{Config, Heartbeat};
 use crate::pages::access::{is_open, is_reachable};
 use crate::serve::heartbeat;
@@ -40,8 +40,11 @@ pub(super) fn ask_all(config: &mut Config, setup: &mut Setup, options: &Options,
         print("Enter takes the answer in brackets. Nothing is changed before the last question.\n\n");
     }
     config.set_up_targets(&flags.target_flags(), setup)?;
-    listen(config, setup, options, flags)?;
-    servers::find_all(config, setup.asks)?;
+    partner::set(config, setup, flags)?;
+    // A witness gets no alerts.
+    let asks = setup.asks && !partner::is_witness(config);
+    listen(config, &Setup { asks, ..setup.clone() }, options, flags)?;
+    servers::find_all(config, asks)?;
     if is_reachable(config) {
         config.login.get_or_insert(true);
     }

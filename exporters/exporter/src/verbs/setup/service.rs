@@ -94,10 +94,15 @@ pub(super) fn scrape_job(options: &Options, root: &Path) -> String {
     let host = host.trim().split('.').next().filter(|host| !host.is_empty()).unwrap_or("HOST");
     let address = address(options);
     let port = address.rsplit(':').next().unwrap_or_default();
+    let own_port = if port == COMBINED_PORT.to_string() { String::new() } else { format!(":{port}") };
     let rules = if Path::new(RULES).is_dir() { format!("{RULES}/*.yaml") } else { WITHOUT_PACKAGE.to_owned() };
     format!(
         "
-Add this to `scrape_configs:` in prometheus.yml. For each further host, add its two lines to the same job.
+This host is ready. On the machine that monitors it, run:
+
+    sudo gjallarhorn-router setup {host}{own_port}
+
+Or, if you configure Prometheus by hand, add this to `scrape_configs:` in prometheus.yml:
 
   - job_name: gjallarhorn-exporter
     static_configs:

@@ -5,8 +5,11 @@
 use anyhow::{Context, Result};
 use yaml_serde::Value;
 
+use super::cluster::Other;
 use super::daemon::Daemon;
+use super::network;
 use super::plan::{File, Reader};
+use super::test_alert;
 use crate::alerts::LABEL;
 use crate::terminal::print;
 use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
@@ -52,13 +55,33 @@ impl<'a> Configuration<'a> {
             let reads = |webhook: &Value| webhook["http_config"]["authorization"]["credentials_file"] == name.as_str();
             return Ok(items(&receiver["webhook_configs"]).iter().any(reads).then_some(file));
         }
-        let receiver = format!(
-            "name: {RECEIVER}\nwebhook_configs:\n  - url: http://{router}/v1/alertmanager\n    \
-             http_config: {{authorization: {{credentials_file: {}}}}}",
-            quoted(&name)
-        );
+        let receiver =
+            format!("name: {RECEIVER}\nwebhook_configs:\n  - {}", webhook(router, &name).replace('\n', "\n    "));
         self.file.edit(Edit::new(Action::Append, "receivers", receiver, "the router").known_by("name"))?;
         Ok(Some(file))
+    }
+
+    /// Adds the webhook for the other router. Both Alertmanagers must have the two in the same order, by which they tell each other
+    /// what they have sent.
+    pub(super) fn send_to_other(&mut self, other: &Other) -> Result<()> {
+        let tree = yaml::tree(self.file.text())?;
+        let mut receivers = items(&tree["receivers"]).iter().enumerate();
+        let (number, receiver) =
+            receivers.find(|(_, one)| one["name"] == RECEIVER).context("there is no receiver for the router")?;
+        let webhooks = items(&receiver["webhook_configs"]);
+        let mut addresses = webhooks.iter().filter_map(|webhook| network::address(webhook["url"].as_str()?));
+        if addresses.any(|address| network::is_same(&address, &other.router)) {
+            return Ok(());
+        }
+        let token =
+            webhooks.iter().find_map(|webhook| webhook["http_config"]["authorization"]["credentials_file"].as_str());
+        let token = token.with_context(|| {
+            format!("the receiver `{RECEIVER}` has no `credentials_file`. Add the partner's webhook to it")
+        })?;
+        let (action, why) =
+            if other.is_primary { (Action::Prepend, "the primary") } else { (Action::Append, "the standby") };
+        let path = format!("receivers.{number}.webhook_configs");
+        self.file.edit(Edit::new(action, &path, webhook(&other.router, token), why))
     }
 
     /// Adds the routes, unless our alerts have one or all alerts go to the router.
@@ -74,8 +97,11 @@ impl<'a> Configuration<'a> {
         });
         let mut route = format!(
             "matchers: ['{}=\"{}\"']\nreceiver: {RECEIVER}\n{GROUPING}\nroutes:\n  \
-             - {{matchers: ['alertname=\"Watchdog\"'], repeat_interval: 1m}}",
-            LABEL.0, LABEL.1
+             - {{matchers: ['alertname=\"Watchdog\"'], repeat_interval: 1m}}\n  \
+             - {{matchers: ['alertname=\"{}\"'], group_wait: 1s, group_interval: 10s}}",
+            LABEL.0,
+            LABEL.1,
+            test_alert::NAME
         );
         if !is_example {
             route.push_str("\n  # The router cannot report its own failure, so these go to your receiver too.");
@@ -125,6 +151,13 @@ impl<'a> Configuration<'a> {
             }
         }
     }
+}
+
+fn webhook(router: &str, token_file: &str) -> String {
+    format!(
+        "url: http://{router}/v1/alertmanager\nhttp_config: {{authorization: {{credentials_file: {}}}}}",
+        quoted(token_file)
+    )
 }
 
 /// The labels that an item of `matchers` tests. It may contain several matchers.

@@ -56,7 +56,7 @@ impl Services<'_> {
             return Err(Failed { error, is_restored: false });
         }
         for error in reloaded.into_iter().filter_map(|reader| self.reload(reader).err()) {
-            print(&format!("{error:#}\n"));
+            print(&format!("With the old files too: {error:#}\n"));
         }
         Err(Failed { error: anyhow!("{error:#}\nAll files are as they were before."), is_restored: true })
     }
@@ -71,6 +71,12 @@ impl Services<'_> {
                 // Several runs in a row must not count as a service that keeps failing.
                 let _ = systemctl(&["reset-failed", service::UNIT]);
                 service::restart(&source.read().map_err(|error| anyhow!("{error}"))?)
+            }
+            Reader::AlertmanagerFlags => {
+                let Some(Unit { name, .. }) = Unit::find(ALERTMANAGER.units) else { return Ok(()) };
+                let _ = systemctl(&["reset-failed", name]);
+                systemctl(&["restart", name])?;
+                Daemon::ready(&ALERTMANAGER, self.config).map(|_| print("Alertmanager was restarted\n"))
             }
             Reader::Alertmanager => self.reload_daemon(&ALERTMANAGER),
             Reader::Prometheus => self.reload_daemon(&PROMETHEUS),

@@ -16,6 +16,9 @@ use super::network;
 use super::system::{Unit, until};
 use crate::config::{Access, Config};
 
+/// What to read if this machine is not as `setup` needs it.
+pub(super) const BY_HAND: &str =
+    "Run `setup` without hosts, and see \"By hand\" in docs/install.md (/usr/share/doc/gjallarhorn-router)";
 /// How many seconds a server may take to start, and to reload. A Raspberry Pi replays its log for a minute or two.
 const START: u64 = 180;
 const RELOAD: u64 = 60;
@@ -67,6 +70,8 @@ pub(super) struct Daemon {
     /// Where this machine reaches it.
     pub(super) url: String,
     access: Access,
+    /// Its command line.
+    words: Vec<String>,
 }
 
 impl Daemon {
@@ -75,7 +80,7 @@ impl Daemon {
         let unit = Unit::find(program.units).unwrap_or(Unit { name: program.units[0], pid: None });
         let process = PathBuf::from(format!("/proc/{}", unit.pid.unwrap_or(0)));
         let line = bounded::read_text(&process.join("cmdline"), 1 << 20).unwrap_or_default();
-        let words: Vec<&str> = line.split('\0').collect();
+        let words: Vec<String> = line.split('\0').map(str::to_owned).collect();
         let (exe, cwd) = (fs::read_link(process.join("exe")).ok(), fs::read_link(process.join("cwd")).ok());
         let folder = exe.as_deref().and_then(Path::parent).unwrap_or(Path::new("/usr/bin"));
         // Only Debian's builds look in /etc.
@@ -98,7 +103,7 @@ impl Daemon {
         };
         let url = named.iter().find(is_same).cloned().unwrap_or(found);
         let group = fs::metadata(&process).map_or(0, |process| process.gid());
-        Daemon { program, unit, file, check, group, url, access: access.clone() }
+        Daemon { program, unit, file, check, group, url, access: access.clone(), words }
     }
 
     /// The same, once it answers.
@@ -110,23 +115,38 @@ impl Daemon {
         let ended = until(START, || {
             let daemon = Daemon::find(program, config);
             if daemon.unit.pid.is_none() {
-                return Some(Err(daemon));
+                return Some((daemon, false));
             }
-            let Err(error) = daemon.get("/-/ready") else { return Some(Ok(daemon)) };
+            let Err(error) = daemon.get("/-/ready") else { return Some((daemon, true)) };
             // Only a server that starts is worth the wait.
             let is_final = error.to_string().contains("status 4");
             last = error;
-            is_final.then_some(Err(daemon))
+            is_final.then_some((daemon, false))
         });
         let (name, prefix) = (program.name, program.prefix);
-        match ended.unwrap_or_else(|| Err(Daemon::find(program, config))) {
-            Ok(daemon) => Ok(daemon),
-            Err(daemon) if daemon.unit.pid.is_none() => bail!("{name} does not run. {}", daemon.log()),
-            Err(daemon) => bail!(
+        match ended.unwrap_or_else(|| (Daemon::find(program, config), false)) {
+            (daemon, true) if daemon.is_own_process() => Ok(daemon),
+            (daemon, true) => bail!(
+                "{} starts {name} through another program or in a container, so its files are not known here. {BY_HAND}",
+                daemon.unit.name
+            ),
+            (daemon, false) if daemon.unit.pid.is_none() => bail!("{name} does not run. {}", daemon.log()),
+            (daemon, false) => bail!(
                 "{name} does not answer: {last:#}. If it has TLS or a password, write its URL and `{prefix}_access` into router.yaml. {}",
                 daemon.log()
             ),
         }
+    }
+
+    /// Whether the main process of the service is the server itself, which takes the signal to reload.
+    fn is_own_process(&self) -> bool {
+        let program = self.words.first().and_then(|path| path.rsplit('/').next());
+        program.is_some_and(|name| name.contains(self.program.prefix)) && self.file.exists()
+    }
+
+    /// The values of one of its flags.
+    pub(super) fn flags<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        flags(&self.words, name)
     }
 
     /// `HOST:PORT`.
@@ -187,16 +207,20 @@ impl Daemon {
     }
 }
 
-/// The value of `--flag=VALUE` or `--flag VALUE`.
-fn flag<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
-    words.iter().enumerate().find_map(|(at, word)| match word.strip_prefix(name)? {
-        "" => words.get(at + 1).copied(),
+/// The values of `--flag=VALUE` and `--flag VALUE`.
+fn flags<'a>(words: &'a [String], name: &'a str) -> impl Iterator<Item = &'a str> {
+    words.iter().enumerate().filter_map(move |(at, word)| match word.strip_prefix(name)? {
+        "" => words.get(at + 1).map(String::as_str),
         rest => rest.strip_prefix('='),
     })
 }
 
+fn flag<'a>(words: &'a [String], name: &'a str) -> Option<&'a str> {
+    flags(words, name).next()
+}
+
 /// The URL that follows from the flags.
-fn url(words: &[&str], port: u16) -> String {
+fn url(words: &[String], port: u16) -> String {
     let usual = format!(":{port}");
     let listen = flag(words, "--web.listen-address").unwrap_or(&usual);
     let (host, port) = listen.rsplit_once(':').unwrap_or_default();
@@ -218,7 +242,7 @@ mod tests {
             ("--web.listen-address [::1]:1 --web.external-url https://a/b/", "http://[::1]:1/b"),
             ("--web.external-url=https://a/b --web.route-prefix=/", "http://127.0.0.1:9090"),
         ] {
-            assert_eq!(url(&flags.split(' ').collect::<Vec<_>>(), 9090), wanted);
+            assert_eq!(url(&flags.split(' ').map(str::to_owned).collect::<Vec<_>>(), 9090), wanted);
         }
     }
 }

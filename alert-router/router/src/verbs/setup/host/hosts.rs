@@ -118,9 +118,9 @@ pub(super) fn check(texts: &[String], skip_check: bool) -> Result<Vec<Host>> {
     Ok(hosts)
 }
 
-/// This machine, if it has an exporter.
-pub(super) fn this_machine() -> Option<Host> {
-    let typed = Typed { name: None, host: "127.0.0.1".into(), port: PORT };
+/// A host, if it has an exporter.
+pub(super) fn if_it_answers(text: &str) -> Option<Host> {
+    let typed = Typed::read(text).ok()?;
     host(&typed, Some(&exporter(&typed.address()).ok()?)).ok()
 }
 

@@ -51,6 +51,11 @@ fn resolved(address: &str) -> Vec<IpAddr> {
     address.to_socket_addrs().into_iter().flatten().map(|found| found.ip()).collect()
 }
 
+/// Whether the host of `HOST:PORT` is known.
+pub(super) fn resolves(address: &str) -> bool {
+    !resolved(address).is_empty()
+}
+
 /// Whether `HOST:PORT` is on this machine.
 pub(super) fn is_local(address: &str) -> bool {
     resolved(address).into_iter().any(|ip| ip.is_loopback() || UdpSocket::bind((ip, 0)).is_ok())

@@ -4,16 +4,13 @@ use std::path::Path;
 
 use anyhow::{Result, bail};
 
-use super::daemon::{ALERTMANAGER, PROMETHEUS};
+use super::daemon::{ALERTMANAGER, BY_HAND, PROMETHEUS};
 use super::network;
 use super::system::{Unit, run, systemctl};
 use crate::config::{Access, Config};
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
 
-/// What to read if this machine is not as `setup` needs it.
-pub(super) const BY_HAND: &str =
-    "Run `setup` without hosts, and see \"By hand\" in docs/install.md (/usr/share/doc/gjallarhorn-router)";
 const NODE_EXPORTER: &str = "prometheus-node-exporter";
 
 /// What is missing.

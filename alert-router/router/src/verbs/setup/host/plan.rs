@@ -25,6 +25,8 @@ pub(super) enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Reader {
     Router,
+    /// Alertmanager, which reads its flags only at a start.
+    AlertmanagerFlags,
     Alertmanager,
     Prometheus,
     /// Prometheus, which watches its lists of targets.

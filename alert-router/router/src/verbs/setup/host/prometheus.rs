@@ -10,13 +10,16 @@ use yaml_serde::Value;
 use super::daemon::Daemon;
 use super::network;
 use super::plan::{File, Kind, Reader};
-use super::system::hostname;
+use super::system::{hostname, until};
 use super::targets::{List, Targets};
 use crate::alerts::{self, FOLDER};
 use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
 
 /// The rules of the exporter's package, which have no settings.
 const PACKAGED: &str = "/usr/share/gjallarhorn-exporter/rules";
+
+/// How many seconds it may take to discover something.
+const DISCOVERY: u64 = 12;
 
 /// The answer of its API.
 #[derive(Debug, Default, Deserialize)]
@@ -145,27 +148,25 @@ impl<'a> Configuration<'a> {
         self.file.edit(Edit::new(Action::Append, "scrape_configs", job, list.about).known_by("job_name"))
     }
 
-    /// Makes it send its alerts to this Alertmanager, unless it does.
-    pub(super) fn send_to(&mut self, alertmanager: &Daemon) -> Result<()> {
-        let active = self.ask("/api/v1/alertmanagers")?.active_alertmanagers;
+    /// Whether it sends its alerts to the Alertmanager at `HOST:PORT`.
+    pub(super) fn sends_to(&self, address: &str) -> bool {
         let written = items(&self.tree["alerting"]["alertmanagers"]);
-        // The running server may still know one that is no longer in the file.
-        let discovers = written.iter().any(|one| one["static_configs"].is_null());
-        let mut known: Vec<String> =
-            active.iter().filter(|_| discovers).filter_map(|one| network::address(one.get("url")?)).collect();
-        known.extend(written.iter().flat_map(static_targets).map(str::to_owned));
-        let (address, path) = (alertmanager.address(), alertmanager.path());
-        if known.iter().any(|known| network::is_same(known, &address)) {
-            return Ok(());
-        } else if !alertmanager.is_plain() {
-            bail!(
-                "Prometheus does not send to {}, which needs TLS or a password. Add it to `alerting`, and run this again",
-                alertmanager.url
-            );
+        let mut known: Vec<String> = written.iter().flat_map(static_targets).map(str::to_owned).collect();
+        if written.iter().any(|one| one["static_configs"].is_null()) {
+            // It lists those that it discovers only some seconds after a start or a reload.
+            let active = until(DISCOVERY, || {
+                Some(self.ask("/api/v1/alertmanagers").ok()?.active_alertmanagers).filter(|all| !all.is_empty())
+            });
+            known.extend(active.iter().flatten().filter_map(|one| network::address(one.get("url")?)));
         }
-        let prefix = if path.is_empty() { path } else { format!("\npath_prefix: {}", quoted(&path)) };
-        let item = format!("static_configs:\n  - targets: [{}]{prefix}", quoted(&address));
-        self.file.edit(Edit::new(Action::Append, "alerting.alertmanagers", item, "the Alertmanager of this machine"))
+        known.iter().any(|known| network::is_same(known, address))
+    }
+
+    /// Makes it send them there too. `path` is what precedes the paths of that API.
+    pub(super) fn send_to(&mut self, address: &str, path: &str, why: &str) -> Result<()> {
+        let prefix = if path.is_empty() { String::new() } else { format!("\npath_prefix: {}", quoted(path)) };
+        let item = format!("static_configs:\n  - targets: [{}]{prefix}", quoted(address));
+        self.file.edit(Edit::new(Action::Append, "alerting.alertmanagers", item, why))
     }
 
     /// Messages about Debian's two jobs would begin with "localhost". Only for a new Prometheus, because it renames their series.

@@ -2,11 +2,13 @@
 
 use anyhow::{Result, bail};
 
+use super::cluster::Other;
 use super::daemon::Daemon;
 use super::hosts::Host;
 use super::network;
 use super::prometheus::{Answer, Target};
-use super::system::until;
+use super::system::{hostname, until};
+use super::targets::Targets;
 use crate::alerts::SETTINGS;
 use crate::config::Config;
 use crate::terminal::print;
@@ -47,6 +49,20 @@ pub(super) fn scraped(prometheus: &Daemon, hosts: &[Host]) -> Result<()> {
     Ok(())
 }
 
+/// What to do on the second machine of a pair.
+pub(super) fn second_machine(standby: &Other, targets: &Targets) -> String {
+    let (own, other) = (hostname(), &standby.name);
+    let hosts = targets.hosts().filter(|(name, _)| *name != own && name != other).map(|(name, address)| {
+        let address = address.trim_end_matches(":19134");
+        if address.split('.').next() == Some(name) { format!(" {address}") } else { format!(" {name}={address}") }
+    });
+    format!(
+        "\nThis machine is ready. Unless {other} is set up already, do that within five minutes, or its router is reported as down. There, \
+         with the same target for alerts:\n\n    sudo gjallarhorn-router setup{} --partner {own} --standby\n",
+        hosts.collect::<String>()
+    )
+}
+
 /// Where the pages are, and the commands that follow.
 pub(super) fn next_steps(config: &Config) -> String {
     let mut rows = Vec::new();
@@ -62,5 +78,5 @@ pub(super) fn next_steps(config: &Config) -> String {
     ]);
     let rows: String = rows.iter().map(|(what, how)| format!("  {what:30}{how}\n")).collect();
     let alone = "\nIf this machine fails, nobody is told. `setup` without hosts asks for a heartbeat service, which would tell you.\n";
-    format!("\n{rows}{}", if config.heartbeat.is_none() { alone } else { "" })
+    format!("\n{rows}{}", if config.heartbeat.is_none() && config.partner.is_none() { alone } else { "" })
 }

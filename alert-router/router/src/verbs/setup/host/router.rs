@@ -5,7 +5,9 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use gjallarhorn_service::secret::{Secret, environment};
 
-use super::daemon::Daemon;
+use super::cluster::Other;
+use super::daemon::{ALERTMANAGER, Daemon};
+use super::network;
 use super::plan::{File, Kind, Reader};
 use super::system::hostname;
 use crate::config::Config;
@@ -15,7 +17,7 @@ use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::receiver;
 use crate::verbs::setup::disk::Rights;
 use crate::verbs::setup::files::{self, Change};
-use crate::verbs::setup::{first_target, questions};
+use crate::verbs::setup::{first_target, partner, questions};
 
 /// The new configuration, and its new secrets. Asks only if there is no target at all.
 pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<(Config, Setup)> {
@@ -26,9 +28,10 @@ pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOpt
         first_target::ask_until_set(&mut new, &mut setup)?;
     }
     questions::ask_heartbeat(&mut new, &mut setup, flags)?;
+    partner::set(&mut new, &mut setup, flags)?;
     questions::listen(&mut new, &setup, options, flags)?;
     // The buttons of a message and the wall are used from other machines. With an `external_url`, there may be a proxy for that.
-    if options.listen.is_empty() && !is_reachable(old) {
+    if options.listen.is_empty() && !is_open(old) && (old.external_url.is_none() || flags.partner.is_some()) {
         let port = new.listen.first().and_then(|address| address.rsplit(':').next()).unwrap_or("19193");
         new.listen = vec![format!(":{port}")];
     }
@@ -48,8 +51,13 @@ pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOpt
 pub(super) fn connect(config: &mut Config, prometheus: &Daemon, alertmanager: &Daemon) {
     config.prometheus = Some(prometheus.url.clone());
     if !config.alertmanagers.contains(&alertmanager.url) {
-        config.alertmanagers.push(alertmanager.url.clone());
+        config.alertmanagers.insert(0, alertmanager.url.clone());
     }
+    let is_named = |address: &String| {
+        config.alertmanagers.iter().filter_map(|url| network::address(url)).any(|one| network::is_same(&one, address))
+    };
+    let other = Other::of(config).map(|other| other.address(ALERTMANAGER.port)).filter(|address| !is_named(address));
+    config.alertmanagers.extend(other.map(|address| format!("http://{address}")));
 }
 
 /// The router's files, and the token that Alertmanager needs.

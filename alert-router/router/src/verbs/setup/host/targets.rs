@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use serde::Deserialize;
 
-use super::daemon::Daemon;
+use super::cluster::Other;
+use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
 use super::hosts::{self, Host};
 use super::network;
 use super::plan::{File, Kind, Reader};
@@ -119,9 +120,12 @@ impl Targets {
         [&self.exporters, &self.router, &self.others]
     }
 
-    /// The names of the hosts.
-    pub(super) fn names(&self) -> Vec<&str> {
-        self.exporters.groups.iter().map(|group| group.label("instance")).collect()
+    /// The name and the address of each host.
+    pub(super) fn hosts(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.exporters
+            .groups
+            .iter()
+            .filter_map(|group| Some((group.label("instance"), group.targets.first()?.as_str())))
     }
 
     /// The job of somebody else that scrapes this address. Scraped twice, every alert would come twice.
@@ -152,7 +156,7 @@ impl Targets {
                 "{} has no host `{}`. It has: {}",
                 self.exporters.path.display(),
                 text.escape_debug(),
-                self.names().join(", ")
+                self.hosts().map(|(name, _)| name).collect::<Vec<_>>().join(", ")
             );
         };
         self.exporters.groups.retain(|group| group.label("instance") != name);
@@ -178,6 +182,20 @@ impl Targets {
         let node = with_node.then(|| hosts::node_exporter("127.0.0.1")).flatten();
         if let Some(address) = node.filter(|address| self.scraper(address).is_none()) {
             self.others.set(NODE, &name, &address);
+        }
+    }
+
+    /// Adds the servers of the other machine of a pair, so that both have the same alerts.
+    pub(super) fn add_other(&mut self, other: &Other) {
+        if self.scraper(&other.router).is_none() {
+            self.router.set(ROUTER, &other.name, &other.router);
+        }
+        for (job, address) in
+            [("prometheus", other.address(PROMETHEUS.port)), ("alertmanager", other.address(ALERTMANAGER.port))]
+        {
+            if self.scraper(&address).is_none() {
+                self.others.set(job, &other.name, &address);
+            }
         }
     }
 }

@@ -8,6 +8,7 @@ use anyhow::{Context, Result, bail};
 use gjallarhorn_service::Timestamp;
 use serde_json::Value;
 
+use super::cluster::Other;
 use super::daemon::Daemon;
 use super::plan::{File, Kind, Reader};
 use super::system::{hostname, until};
@@ -18,13 +19,16 @@ use crate::terminal::print;
 use crate::verbs::setup::disk::{self, Rights};
 use crate::verbs::setup::yaml::quoted;
 
-const NAME: &str = "GjallarhornTest";
+/// The name of the alert.
+pub(super) const NAME: &str = "GjallarhornTest";
 /// For how many seconds it fires at most.
 const LIFETIME: u64 = 600;
 /// For some seconds after a reload, Prometheus knows no Alertmanager. What it sends then, it repeats only a minute later.
 const AFTER_RELOAD: u64 = 8;
 /// The longest wait for one step, in seconds.
 const STEP: u64 = 150;
+/// The longest wait for its end, which another route than ours may send much later.
+const END: u64 = 75;
 
 fn path() -> PathBuf {
     Path::new(FOLDER).join("setup-test.yaml")
@@ -54,12 +58,20 @@ impl<'a> Test<'a> {
     pub(super) fn run(prometheus: &'a Daemon, alertmanager: &'a Daemon, config: &'a Config) -> Result<()> {
         print("\nA test alert goes from Prometheus to your phone. This takes about a minute.\n");
         let test = Test { prometheus, alertmanager, config, began: now() };
-        let arrived = test.fire_until(test.began + LIFETIME).and_then(|()| test.follow());
+        let arrived = test.fire_until(test.began + LIFETIME, "fault").and_then(|()| test.follow());
         // The alert of a rule that is removed would expire, and look like one without data.
-        let ended = test.fire_until(now() + AFTER_RELOAD).map(|()| until(STEP, || (!test.fires()).then_some(())));
+        let ended =
+            test.fire_until(now() + AFTER_RELOAD, "healthy").map(|()| until(STEP, || (!test.fires()).then_some(())));
         let removed = disk::remove(&path()).and_then(|()| prometheus.reload());
-        arrived.and(ended).and(removed)?;
-        print("  The test alert has ended. Its message will say so in a minute or two.\n");
+        let sent = arrived?;
+        ended.and(removed)?;
+        // So that nothing follows once `setup` has ended.
+        let is_told = |episode: &Episode| episode.ended_ms.is_some() && episode.messages.len() >= 2 * sent;
+        print(match until(END, || test.episode().filter(is_told)) {
+            Some(_) if sent == 0 => "  5/5 it has ended\n",
+            Some(_) => "  5/5 it has ended, and a ✅ says so\n",
+            None => "  5/5 it has ended. A ✅ will say so within some minutes\n",
+        });
         Ok(())
     }
 
@@ -68,8 +80,9 @@ impl<'a> Test<'a> {
         format!("{}:{}", hostname(), self.began % 65_536)
     }
 
-    fn fire_until(&self, end: u64) -> Result<()> {
-        let host = hostname();
+    /// `finding` is that of the annotation `evidence`, by which the router believes the end at once.
+    fn fire_until(&self, end: u64, finding: &str) -> Result<()> {
+        let (host, began) = (hostname(), self.began);
         let rule = format!(
             "# The test alert of `gjallarhorn-router setup`. This file may be deleted.
 groups:
@@ -85,6 +98,9 @@ groups:
           over: {}
           description: It came the way of every alert, through Prometheus, Alertmanager and the router.
           action: Nothing. It ends by itself.
+          evidence: |-
+            {finding} {{{{ printf \"%.0f %.0f\" $value $value }}}} {NAME}/critical/{began}
+            interval 2
 ",
             quoted(&self.instance()),
             LABEL.0,
@@ -109,11 +125,12 @@ groups:
             .any(|alert| self.is_ours(alert) && alert["state"] == "firing")
     }
 
-    fn follow(&self) -> Result<()> {
+    /// Returns how many messages were sent.
+    fn follow(&self) -> Result<usize> {
         let Test { prometheus, alertmanager, .. } = self;
         until(STEP, || self.fires().then_some(()))
             .with_context(|| format!("Prometheus does not fire it. {}", prometheus.log()))?;
-        print("  1/4 Prometheus fires it\n");
+        print("  1/5 Prometheus fires it\n");
 
         let path = format!("/api/v2/alerts?filter=alertname%3D%22{NAME}%22");
         let alert =
@@ -131,7 +148,7 @@ groups:
         if alert["status"]["state"] == "suppressed" {
             bail!("Alertmanager has it, but a silence or an inhibit rule holds it back. See: amtool silence query");
         }
-        print(&format!("  2/4 Alertmanager has it, for the receiver {receivers}\n"));
+        print(&format!("  2/5 Alertmanager has it, for the receiver {receivers}\n"));
 
         until(STEP, || self.episode()).with_context(|| {
             format!(
@@ -139,8 +156,15 @@ groups:
                 alertmanager.log()
             )
         })?;
-        print("  3/4 the router has it\n");
+        print("  3/5 the router has it\n");
 
+        if let Some(primary) = Other::of(self.config).filter(|other| other.is_primary) {
+            print(&format!(
+                "  4/5 not seen from here: {} sends it, and this router only if that one does not\n",
+                primary.name
+            ));
+            return Ok(0);
+        }
         let explain = format!("See: sudo gjallarhorn-router explain {NAME}");
         let is_answered = |one: &Episode| {
             !one.messages.is_empty() && !one.messages.iter().any(|one| one.text.contains(", no answer yet"))
@@ -151,8 +175,8 @@ groups:
             bail!("{}. {explain}", failed.text);
         }
         let targets: Vec<&str> = messages.iter().filter_map(|message| message.text.split(':').next()).collect();
-        print(&format!("  4/4 delivered to {}\n", targets.join(", ")));
-        Ok(())
+        print(&format!("  4/5 delivered to {}\n", targets.join(", ")));
+        Ok(messages.len())
     }
 
     fn episode(&self) -> Option<Episode> {

@@ -5,11 +5,13 @@ use std::fs;
 use std::path::Path;
 
 use anyhow::Result;
+use gjallarhorn_service::bounded;
 
 use super::apply::Services;
 use super::plan::{File, Kind, Reader};
 use super::record::{self, Entry, Record};
 use super::{show, test_alert};
+use crate::alerts::FOLDER;
 use crate::config::Config;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
@@ -20,6 +22,7 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
     let mut record = Record::load(&record_file)?;
     let mut files = plan(&record, config_file, config)?;
     files.push(test_alert::leftover()?);
+    files.extend(later_rules(&record)?);
     files.retain(File::is_needed);
     print(&show::changes(&files, false));
     if flags.dry_run || (!flags.yes && !ask_yes("Make these changes, and reload the services?", true)?) {
@@ -36,6 +39,17 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
     disk::remove(&record_file)?;
     print("The setup is undone. Packages that it has installed are still there.\n");
     Ok(())
+}
+
+/// What `alerts apply` has added to the folder of rules, if `setup` has made that.
+fn later_rules(record: &Record) -> Result<Vec<File>> {
+    let Some(folder) = record.folders.iter().find(|folder| *folder == Path::new(FOLDER)) else { return Ok(Vec::new()) };
+    let is_generated =
+        |name: &String| ["house-", "optional-", ".gjallarhorn-alerts"].iter().any(|start| name.starts_with(start));
+    let paths =
+        bounded::list(folder, 1000).unwrap_or_default().into_iter().filter(is_generated).map(|name| folder.join(name));
+    let later = paths.filter(|path| record.files.iter().all(|entry| entry.path != *path));
+    later.map(|path| File::new(&path, Kind::Generated, Reader::Prometheus, "", None)).collect()
 }
 
 /// Configurations come first, so that none names a file that is gone.

@@ -1,0 +1,210 @@
+//! One run after its questions: plans the files, changes them, and proves that alerts arrive.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use anyhow::{Context, Result, bail, ensure};
+use gjallarhorn_service::http::WebConfig;
+
+use super::apply::{self, Services};
+use super::cluster::Other;
+use super::daemon::{ALERTMANAGER, BY_HAND, Daemon};
+use super::hosts::Host;
+use super::plan::{File, Reader};
+use super::record::{self, Record};
+use super::system::{self, Unit};
+use super::targets::Targets;
+use super::test_alert::{self, Test};
+use super::{alertmanager, grafana, prometheus, report, router, show};
+use crate::config::Config;
+use crate::targets::setup::Setup;
+use crate::terminal::{ask_yes, print};
+use crate::verbs::cli::{Options, SetupOptions};
+use crate::verbs::setup::{questions, service};
+use crate::verbs::{check, local};
+
+/// What a run knows.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Run<'a> {
+    pub(super) config_file: &'a Path,
+    pub(super) old: &'a Config,
+    pub(super) new: &'a Config,
+    pub(super) options: &'a Options,
+    pub(super) flags: &'a SetupOptions,
+    pub(super) prometheus: &'a Daemon,
+    pub(super) alertmanager: &'a Daemon,
+    pub(super) hosts: &'a [Host],
+    pub(super) is_first: bool,
+}
+
+impl Run<'_> {
+    /// The files that are not as they should be, in the order of writing.
+    pub(super) fn plan(self, setup: &Setup, rules: Vec<File>, is_new_prometheus: bool) -> Result<Vec<File>> {
+        let (mut files, token) = router::files(self.config_file, self.old, self.new, setup)?;
+        let router = &local::address(self.new);
+        let mut scraping = prometheus::Configuration::read(self.prometheus)?;
+        let mut routing = alertmanager::Configuration::read(self.alertmanager)?;
+
+        let mut targets = Targets::read(self.prometheus)?;
+        targets.foreign = scraping.foreign_targets(&targets)?;
+        self.hosts.iter().for_each(|host| targets.add(host));
+        targets.add_servers(
+            router,
+            [("prometheus", self.prometheus), ("alertmanager", self.alertmanager)],
+            self.is_first,
+        );
+        let other = Other::of(self.new);
+        other.iter().for_each(|other| targets.add_other(other));
+        self.flags.remove.iter().try_for_each(|host| targets.remove(host))?;
+
+        let web = WebConfig::find(self.options.web_config.as_deref())?;
+        let is_wired = routing.has_receiver() && (targets.router.is_empty() || scraping.scrapes(&targets.router));
+        if !is_wired && web.is_some_and(|web| web.certificate().is_some() || web.has_users()) {
+            bail!(
+                "the router has TLS or users in web.yaml, which `setup` cannot give to Prometheus and Alertmanager. {BY_HAND}"
+            );
+        }
+
+        self.send_alerts(&mut scraping, other.as_ref())?;
+        scraping.load_rules()?;
+        if is_new_prometheus {
+            scraping.name_this_machine()?;
+        }
+        for list in targets.lists() {
+            if !scraping.scrapes(list) && !list.is_empty() {
+                scraping.scrape(list, &targets.foreign)?;
+            }
+            files.extend((!list.is_empty() || list.path.exists()).then(|| list.file()).transpose()?);
+        }
+        routing.route()?;
+        routing.exempt();
+        files.extend(routing.send_to(router, token.reveal())?);
+        if let Some(other) = &other {
+            routing.send_to_other(other)?;
+            files.extend(other.flags(self.alertmanager)?);
+        }
+
+        for file in [&routing.file, &scraping.file].into_iter().filter(|file| file.old.is_some() && file.is_needed()) {
+            ensure!(
+                apply::has_tool(&file.check[0]),
+                "{} is needed to check {}. Install it",
+                file.check[0],
+                file.path.display()
+            );
+            apply::check(file, &file.path)
+                .with_context(|| format!("{} has a mistake already. Correct it first", file.path.display()))?;
+        }
+        files.extend(rules);
+        files.extend([test_alert::leftover()?, routing.file, scraping.file]);
+        files.extend(grafana::files(self.prometheus, self.new.external_url.as_deref())?);
+        files.retain(File::is_needed);
+        files.sort_by_key(|file| (file.kind, file.reader));
+        Ok(files)
+    }
+
+    /// Makes Prometheus send its alerts to the Alertmanager of this machine, and to that of the other one.
+    fn send_alerts(self, scraping: &mut prometheus::Configuration<'_>, other: Option<&Other>) -> Result<()> {
+        let own = self.alertmanager;
+        if !scraping.sends_to(&own.address()) {
+            ensure!(
+                own.is_plain(),
+                "Prometheus does not send to {}, which needs TLS or a password. Add it to `alerting`, and run this again",
+                own.url
+            );
+            scraping.send_to(&own.address(), &own.path(), "the Alertmanager of this machine")?;
+        }
+        match other.map(|other| other.address(ALERTMANAGER.port)).filter(|address| !scraping.sends_to(address)) {
+            Some(address) => scraping.send_to(&address, "", "the Alertmanager of the partner"),
+            None => Ok(()),
+        }
+    }
+
+    /// Shows the changes and makes them. False if they are not wanted.
+    pub(super) fn apply(self, files: &[File], record: &mut Record) -> Result<bool> {
+        let mut readers: BTreeSet<Reader> = files.iter().map(|file| file.reader).collect();
+        if !record.is_loaded {
+            readers.extend(record.files.iter().map(|entry| entry.reader));
+        }
+        if Unit::find(&[service::UNIT]).is_some_and(|unit| unit.pid.is_none()) {
+            readers.insert(Reader::Router);
+        }
+        print(&if files.is_empty() {
+            "\nNo file has to be changed.\n".into()
+        } else {
+            show::changes(files, self.flags.dry_run)
+        });
+        let exporter = self.is_first.then(exporter_changes).flatten();
+        if let Some(changes) = &exporter {
+            print(&format!(
+                "It also runs `gjallarhorn-exporter setup --yes` for the exporter of this machine:\n\n{changes}\n"
+            ));
+        }
+        let is_asked = !self.flags.yes && (!files.is_empty() || exporter.is_some());
+        if self.flags.dry_run || (is_asked && !ask_yes("Make these changes, and reload the services?", true)?) {
+            print(if self.flags.dry_run {
+                "This was a dry run. No file was changed.\n"
+            } else {
+                "No file was changed.\n"
+            });
+            return Ok(false);
+        }
+        let (path, before) = (record::path(self.config_file), record.clone());
+        files.iter().try_for_each(|file| record.note(file))?;
+        record.is_proven &= readers.iter().all(|reader| matches!(reader, Reader::Discovery | Reader::Grafana));
+        record.is_loaded = false;
+        record.store(&path)?;
+        if let Err(failed) = (Services { config_file: self.config_file, config: self.new }).change(files, &readers) {
+            if failed.is_restored {
+                record.folders[before.folders.len()..].iter().rev().for_each(|folder| drop(fs::remove_dir(folder)));
+                before.store(&path)?;
+            }
+            return Err(failed.error);
+        }
+        if let Some(Err(error)) = exporter.map(|_| system::run(300, &["gjallarhorn-exporter", "setup", "--yes"])) {
+            print(&format!("warning: {error:#}\n"));
+        }
+        record.is_loaded = true;
+        record.store(&path)?;
+        Ok(true)
+    }
+
+    /// Sends the test alert, unless only the hosts have changed, and says what is left to do.
+    pub(super) fn prove(self, files: &[File], record: &mut Record) -> Result<()> {
+        let stays = "The configuration stays. Run the same command to try again, or take it back: sudo gjallarhorn-router setup --undo";
+        let is_tested = !record.is_proven || files.is_empty();
+        if is_tested {
+            let tested = Test::run(self.prometheus, self.alertmanager, self.new);
+            record.is_proven = tested.is_ok();
+            record.store(&record::path(self.config_file))?;
+            tested.map_err(|error| anyhow::anyhow!("the test alert failed: {error:#}\n{stays}"))?;
+        }
+        report::scraped(self.prometheus, self.hosts).map_err(|error| anyhow::anyhow!("{error:#}\n{stays}"))?;
+        if !self.flags.remove.is_empty() {
+            print(&format!("No longer monitored: {}\n", self.flags.remove.join(", ")));
+        }
+        if !is_tested {
+            return Ok(());
+        }
+        // Until the standby is set up, it cannot be scraped.
+        let standby = Other::of(self.new).filter(|other| !other.is_primary && self.flags.partner.is_some());
+        let mistakes = if standby.is_some() { 0 } else { check::mistakes_of_prometheus(self.new)? };
+        if !self.flags.yes && !self.new.discord.is_empty() && !ask_yes("Did your phone ring?", true).unwrap_or(true) {
+            print(questions::DID_NOT_RING);
+        }
+        print(&match standby {
+            Some(standby) => report::second_machine(&standby, &Targets::read(self.prometheus)?),
+            None if mistakes == 0 => "\nThe setup is complete.\n".into(),
+            None => "\nAlerts arrive, but correct what has failed above.\n".into(),
+        });
+        print(&report::next_steps(self.new));
+        Ok(())
+    }
+}
+
+/// What the exporter of this machine still needs, in the words of its own `setup`; `None` if nothing.
+fn exporter_changes() -> Option<String> {
+    Unit::find(&["gjallarhorn-exporter.service"])?.pid?;
+    let text = system::run(120, &["gjallarhorn-exporter", "setup", "--dry-run"]).ok()?;
+    (!text.contains("Nothing has to be changed")).then(|| text.lines().map(|line| format!("  {line}\n")).collect())
+}
