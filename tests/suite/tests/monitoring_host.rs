@@ -2,8 +2,10 @@
 
 #![expect(clippy::print_stdout, reason = "the commands and their output are the transcript of an installation")]
 
+mod compose;
 mod existing;
 mod fresh;
+mod two;
 
 use std::time::Duration;
 

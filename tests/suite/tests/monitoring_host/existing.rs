@@ -22,7 +22,7 @@ fn prepared(suite: &str) -> Result<Home> {
     let home = Home::boot(suite, 2)?;
     home.hosts[1].shell("dpkg --install dist/gjallarhorn-exporter_*.deb")?;
     home.first().shell(
-        "apt-get update; apt-get install --yes --no-install-recommends prometheus prometheus-alertmanager ./dist/*.deb",
+        "apt-get update; apt-get install --yes --no-install-recommends prometheus{,-alertmanager,-node-exporter} ./dist/*.deb",
     )?;
     home.first().shell(&format!("echo {} >url", home.discord.url()))?;
     home.first().put(&checkout().join("tests/suite/fixtures/monitoring-host"), "/root")?;
@@ -76,7 +76,7 @@ impl<'a> Shape<'a> {
             "runuser -u prometheus -- promtool check config {folder}/prometheus.yml
             runuser -u prometheus -- amtool check-config {folder}/alertmanager.yml
             ! grep -q gjallarhorn-token {folder}/alertmanager.yml || runuser -u prometheus -- test -r {folder}/gjallarhorn-token
-            gjallarhorn-router check --offline"
+            gjallarhorn-router check --offline | grep '^secrets: .* read, also as'"
         );
         self.home.first().shell(&line).map(drop)
     }
@@ -91,9 +91,18 @@ impl<'a> Shape<'a> {
 
     /// Kills a command when it is about to make this system call for the n-th time. Returns its output; `None` if it ended before.
     fn killed(&self, command: &str, calls: &str, n: usize) -> Result<Option<String>> {
-        let strace = Program::new("strace", "strace").args(["-f", "-qq", "-o", "/dev/null", "--seccomp-bpf"]);
+        // This machine's strace runs among the processes of the host, so that the command is its child.
+        let enter = self.home.first().enter();
+        let strace = Program::new("strace", "env").args(enter.split(' ').take(3)).args([
+            "--pid",
+            "strace",
+            "-qq",
+            "-o",
+            "/dev/null",
+        ]);
         let strace = strace.arg(format!("--trace={calls}")).arg(format!("--inject={calls}:signal=KILL:when={n}"));
-        let mut running = strace.args(self.home.first().enter().split(' ')).args(command.split(' ')).start()?;
+        let mut running =
+            strace.args(enter.split(' ').filter(|word| *word != "--pid")).args(command.split(' ')).start()?;
         let status = running.ended(TIMEOUT)?;
         ensure!(matches!(status.code(), None | Some(0 | 137)), "{command} failed:\n{}", running.log());
         Ok((!status.success()).then(|| running.log()))
@@ -126,7 +135,7 @@ fn each_shape(suite: &str) -> Result<()> {
 
         // The files must be readable by the servers whatever the umask is.
         let said =
-            home.says(&format!("umask 077; {SETUP}"), 0, &["4/4 delivered to phone", "The setup is complete"])?;
+            home.says(&format!("umask 077; {SETUP}"), 0, &["4/5 delivered to phone", "The setup is complete"])?;
         ensure!(said.contains("scrapes it already") == (name == "file_sd"), "odin is scraped twice, or not at all");
         ensure!(home.tests_that_rang() == number + 1, "{:#?}", home.discord.messages());
         ensure!(shape.their_alerts()? == shape.alerts, "{:#?} became {:#?}", shape.alerts, shape.their_alerts()?);
@@ -155,7 +164,10 @@ fn each_shape(suite: &str) -> Result<()> {
         ensure!(shape.their_alerts()? == shape.alerts);
     }
     let messages = home.discord.messages();
-    ensure!(messages.len() == SHAPES.len(), "more than the test alerts came: {messages:#?}");
+    ensure!(
+        messages.iter().all(|message| message.content().contains("test alert")),
+        "more than the test alerts came: {messages:#?}"
+    );
     Ok(())
 }
 
@@ -177,6 +189,8 @@ fn killed_at_any_step_it_leaves_files_that_load_and_can_be_undone() -> Result<()
                 break;
             }
         }
+        // The many rule files are the same for each shape, so the others find them written.
+        home.first().shell("gjallarhorn-router alerts apply || test -d /var/lib/gjallarhorn-rules")?;
     }
     Ok(())
 }
@@ -200,7 +214,7 @@ fn failures_and_later_edits_lose_nothing() -> Result<()> {
 
     // A second run completes a killed one, and a second `--undo` too.
     ensure!(shape.killed(SETUP, "/^rename", 7)?.is_some());
-    home.says(SETUP, 0, &["4/4 delivered to phone"])?;
+    home.says(SETUP, 0, &["4/5 delivered to phone"])?;
     let mut kills = 0;
     while shape.killed(UNDO, "/^rename", 3)?.is_some() {
         shape.loads()?;
@@ -210,15 +224,17 @@ fn failures_and_later_edits_lose_nothing() -> Result<()> {
     shape.is_as_before()?;
 
     let shape = Shape::install(home, "nested")?;
-    home.says(SETUP, 0, &["4/4 delivered to phone"])?;
+    home.says(SETUP, 0, &["4/5 delivered to phone"])?;
     let later = "printf -- '# mine\\n- job_name: later\\n' >>/etc/prometheus/prometheus.yml; echo '- name: later' >>/etc/prometheus/alertmanager.yml";
     home.first().shell(later)?;
+    home.first().shell("echo 'house: [hosts]' >>/etc/gjallarhorn/alerts.yaml; gjallarhorn-router alerts apply")?;
     home.says(
         UNDO,
         0,
         &["prometheus.yml was changed after the setup", "alertmanager.yml was changed after the setup"],
     )?;
     shape.loads()?;
+    home.says("ls /var/lib/gjallarhorn-rules", 2, &["No such file"])?;
     home.says("grep -c gjallarhorn /etc/prometheus/alertmanager.yml.before-undo", 0, &[])?;
     home.says("diff monitoring-host/nested/prometheus.yml /etc/prometheus/prometheus.yml | grep '^[<>]'", 0, &[])
         .and_then(|said| {

@@ -34,26 +34,56 @@ fn follow_the_readme(suite: &str) -> Result<()> {
     }
     types(home.first(), &first[0], &[])?;
     let url = home.discord.url();
-    let answers = [("URL or address", &*url), ("with apt? [Y/n]", ""), ("services? [Y/n]", ""), ("ring? [Y/n]", "")];
+    let answers =
+        [("URL, token or address", &*url), ("with apt? [Y/n]", ""), ("services? [Y/n]", ""), ("ring? [Y/n]", "")];
     let screen = types(home.first(), &first[1], &answers)?;
     ensure!(screen.matches("]: ").count() == answers.len(), "it asked more");
     ensure!(
-        screen.contains("4/4 delivered to phone") && screen.contains("The setup is complete"),
+        screen.contains("4/5 delivered to phone") && screen.contains("The setup is complete"),
         "it did not end well"
     );
     ensure!(!screen.contains(&home.discord.token()), "the secret was shown");
     ensure!(home.tests_that_rang() == 1, "{:#?}", home.discord.messages());
 
     buttons_and_wall_work(&home)?;
-    let later = || home.discord.messages().get(1).map(|message| message.everything());
+    // Its end is part of the test, and is sent before `setup` ends.
+    ensure!(screen.contains("5/5 it has ended, and"), "it did not see the end");
+    let later = || home.discord.messages().get(2).map(|message| message.everything());
     never("a message after the test alert", Duration::from_secs(15 * 60), later)?;
-    let message = &home.discord.messages()[0];
-    println!("📱 {}\n📱 {}", message.first_content(), message.content());
-    ensure!(message.content().starts_with('✅'), "the test alert has not ended: {}", message.content());
+    let messages = home.discord.messages();
+    messages.iter().for_each(|message| println!("📱 {} (rang: {})", message.first_content(), message.rang()));
+    ensure!(messages.iter().all(|message| message.content().starts_with("✅ pi-1: test alert ended")), "{messages:#?}");
     home.says("sudo gjallarhorn-router check", 0, &["sends every alert to this router", "scrapes the exporters"])?;
 
     hosts_are_removed_and_added(&home)?;
+    settings_outlast_an_upgrade(&home)?;
     a_failed_reload_is_named(&home)
+}
+
+/// Both Pis lose their exporter, after the packages were installed again.
+fn settings_outlast_an_upgrade(home: &Home) -> Result<()> {
+    const SETTINGS: &str =
+        "alerts:\n  ZfsPoolCapacity: {pools: {tank: 95}}\n  ExporterDown: {for: 30s, hosts: {pi-3: off}}\n";
+    home.first().shell(&format!("printf '{SETTINGS}' >>/etc/gjallarhorn/alerts.yaml"))?;
+    home.says("sudo gjallarhorn-router alerts apply", 0, &["Prometheus was reloaded and has these rules"])?;
+    let rules = "md5sum /etc/gjallarhorn/alerts.yaml /var/lib/gjallarhorn-rules/*.yaml";
+    let before = home.first().shell(rules)?;
+    home.says("sudo apt install --yes --reinstall ./dist/*.deb", 0, &["Setting up gjallarhorn-router"])?;
+    ensure!(home.first().shell(rules)? == before, "the settings or their rules were changed");
+    let loaded = "curl -sf 127.0.0.1:9090/api/v1/rules | sed 's/\"query\"/\\n/g' | grep ZfsPoolCapacity | grep tank";
+    ensure!(home.first().shell(loaded)?.contains("95"), "Prometheus does not have the threshold of tank");
+    home.hosts[2..].iter().rev().try_for_each(|host| host.shell("systemctl stop gjallarhorn-exporter").map(drop))?;
+    let fired = home
+        .until("promtool query instant http://127.0.0.1:9090 'ALERTS{alertname=\"ExporterDown\"}'", |all| {
+            all.contains("firing")
+        })?;
+    ensure!(fired.contains("pi-2"), "{fired}");
+    let about_pi_3 = || {
+        let alerts =
+            home.first().shell("sleep 3; amtool --alertmanager.url=http://127.0.0.1:9093 alert query -q instance=pi-3");
+        Some(alerts.unwrap_or_else(|error| error.to_string())).filter(|alerts| !alerts.trim().is_empty())
+    };
+    never("an alert that is off", Duration::from_secs(45), about_pi_3)
 }
 
 /// Types a command on a terminal and answers its questions. Returns the screen.
@@ -68,7 +98,10 @@ fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> Result<Strin
         }
     }
     let (_, screen) = terminal.end()?;
-    println!("# {command}\n{screen}");
+    println!(
+        "# {command}\n{}",
+        if command.contains("apt install") && screen.contains(&format!("{END}0")) { "…" } else { &screen }
+    );
     ensure!(screen.contains(&format!("{END}0")), "{command} failed");
     Ok(screen)
 }
@@ -103,7 +136,7 @@ fn hosts_are_removed_and_added(home: &Home) -> Result<()> {
     home.until(SCRAPED, |up| up.matches("=> 1").count() == 3 && !up.contains("pi-3"))?;
     home.says(&format!("sudo gjallarhorn-router setup --yes pi-3={NETWORK}.5"), 0, &["Prometheus scrapes pi-3"])?;
     home.until(SCRAPED, |up| up.matches("=> 1").count() == 4)?;
-    ensure!(theirs()? == before && home.discord.messages().len() == 1, "more than the list of hosts has changed");
+    ensure!(theirs()? == before && home.discord.messages().len() == 2, "more than the list of hosts has changed");
     Ok(())
 }
 
