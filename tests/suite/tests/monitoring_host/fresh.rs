@@ -15,16 +15,25 @@ const SCRAPED: &str = "promtool query instant http://127.0.0.1:9090 'up{job=\"gj
 #[test]
 #[ignore = "needs root and `make package`, and waits for 15 minutes"]
 fn debian_12() -> Result<()> {
-    follow_the_readme("bookworm")
+    stays_quiet(&follow_the_readme("bookworm")?)
 }
 
 #[test]
 #[ignore = "needs root and `make package`, and waits for 15 minutes"]
 fn debian_13() -> Result<()> {
-    follow_the_readme("trixie")
+    stays_quiet(&follow_the_readme("trixie")?)
 }
 
-fn follow_the_readme(suite: &str) -> Result<()> {
+#[test]
+#[ignore = "needs root and `make package`"]
+fn hosts_and_settings_are_changed_later() -> Result<()> {
+    let home = follow_the_readme("trixie")?;
+    hosts_are_removed_and_added(&home)?;
+    settings_outlast_an_upgrade(&home)?;
+    a_failed_reload_is_named(&home)
+}
+
+fn follow_the_readme(suite: &str) -> Result<Home> {
     let home = Home::boot(suite, 4)?;
     let blocks = readme_blocks()?;
     let [.., others, first] = &blocks[..] else { anyhow::bail!("README has the commands {blocks:?}") };
@@ -48,16 +57,17 @@ fn follow_the_readme(suite: &str) -> Result<()> {
     buttons_and_wall_work(&home)?;
     // Its end is part of the test, and is sent before `setup` ends.
     ensure!(screen.contains("5/5 it has ended, and"), "it did not see the end");
+    Ok(home)
+}
+
+fn stays_quiet(home: &Home) -> Result<()> {
     let later = || home.discord.messages().get(2).map(|message| message.everything());
     never("a message after the test alert", Duration::from_secs(15 * 60), later)?;
     let messages = home.discord.messages();
     messages.iter().for_each(|message| println!("📱 {} (rang: {})", message.first_content(), message.rang()));
     ensure!(messages.iter().all(|message| message.content().starts_with("✅ pi-1: test alert ended")), "{messages:#?}");
-    home.says("sudo gjallarhorn-router check", 0, &["sends every alert to this router", "scrapes the exporters"])?;
-
-    hosts_are_removed_and_added(&home)?;
-    settings_outlast_an_upgrade(&home)?;
-    a_failed_reload_is_named(&home)
+    home.says("sudo gjallarhorn-router check", 0, &["sends every alert to this router", "scrapes the exporters"])
+        .map(drop)
 }
 
 /// Both Pis lose their exporter, after the packages were installed again.
@@ -79,9 +89,8 @@ fn settings_outlast_an_upgrade(home: &Home) -> Result<()> {
         })?;
     ensure!(fired.contains("pi-2"), "{fired}");
     let about_pi_3 = || {
-        let alerts =
-            home.first().shell("sleep 3; amtool --alertmanager.url=http://127.0.0.1:9093 alert query -q instance=pi-3");
-        Some(alerts.unwrap_or_else(|error| error.to_string())).filter(|alerts| !alerts.trim().is_empty())
+        let alerts = home.first().shell("sleep 3; curl -sf '127.0.0.1:9093/api/v2/alerts?filter=instance=pi-3'");
+        Some(alerts.unwrap_or_else(|error| error.to_string())).filter(|alerts| alerts.trim() != "[]")
     };
     never("an alert that is off", Duration::from_secs(45), about_pi_3)
 }
