@@ -98,6 +98,8 @@ routes:
     - match: ['node=~"pi-.*"', 'severity!="critical"']
       targets: [phone]
       continue: true
+    - match: {alertname: CPUThrottlingHigh}
+      drop: true
 
 # Which alerts explain which others, as in Alertmanager. This replaces the rules for Gjallarhorn's own alerts, which are in
 # rules/inhibitions.yaml and are used without this key. `inhibit_rules: []` turns them off.
