@@ -128,6 +128,15 @@ mod tests {
     }
 
     #[test]
+    fn a_token_in_quotes_is_accepted_with_and_without_them() {
+        let (_directory, keys) = keys(&["\"old\""], None);
+        assert_eq!(
+            ["Bearer old", "Bearer \"old\"", "Bearer \"old"].map(|header| keys.allows(Some(header))),
+            [true, true, false]
+        );
+    }
+
+    #[test]
     fn without_credentials_everyone_is_accepted() {
         let (_directory, keys) = keys(&[], None);
         assert!(keys.allows(None));

@@ -195,6 +195,17 @@ fn a_store_that_fails_is_no_empty_repository() {
 }
 
 #[test]
+fn quotes_in_the_password_file_may_or_may_not_belong_to_the_password() {
+    for password in ["right", "'right'"] {
+        let (memory, folder) = (Memory::new(&KEY, password), tempfile::tempdir().unwrap());
+        let mut source = source(&memory, &folder, "");
+        std::fs::write(folder.path().join("password"), "'right'\n").unwrap();
+        memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
+        assert_eq!(names(&source.read(at(NOW)).unwrap()), ["odin:/home"], "{password}");
+    }
+}
+
+#[test]
 fn a_wrong_password_is_tried_once() {
     let (memory, folder) = (Memory::new(&KEY, "another"), tempfile::tempdir().unwrap());
     let mut source = source(&memory, &folder, "");
