@@ -18,6 +18,7 @@ const PARTS: &[Part] = &[
     ("dashboards", |root| write(&dashboards::generate(root)?)),
     ("alerts", |root| write(&alerts::generate(root)?)),
     ("metrics", metrics),
+    ("schemas", schemas),
     ("golden", golden),
     ("manifests", |root| run(&mut Command::new(root.join("deploy/kustomize/render.sh")))),
 ];
@@ -44,12 +45,22 @@ fn write(generated: &Generated) -> Result<()> {
     Ok(())
 }
 
-/// `docs/metrics.md`, as the exporter prints it. Without `--package`, cargo uses the dependencies that it built for the workspace.
 fn metrics(root: &Path) -> Result<()> {
-    let mut command = cargo(root, "run --bin gjallarhorn-exporter -- families --format markdown");
+    printed(root, "docs/metrics.md", "gjallarhorn-exporter -- families --format markdown")
+}
+
+fn schemas(root: &Path) -> Result<()> {
+    printed(root, "schemas/exporter.schema.json", "gjallarhorn-exporter -- schema")?;
+    printed(root, "schemas/router.schema.json", "gjallarhorn-router -- schema")?;
+    printed(root, "schemas/alerts.schema.json", "gjallarhorn-router -- alerts schema")
+}
+
+/// Writes what a program prints. Without `--package`, cargo uses the dependencies that it built for the workspace.
+fn printed(root: &Path, file: &str, program: &str) -> Result<()> {
+    let mut command = cargo(root, &format!("run --bin {program}"));
     let output = command.stderr(Stdio::inherit()).output().context("start cargo")?;
     ensure!(output.status.success(), "{command:?} failed");
-    write(&Generated::file(root.join("docs/metrics.md"), String::from_utf8(output.stdout)?))
+    write(&Generated::file(root.join(file), String::from_utf8(output.stdout)?))
 }
 
 /// Golden files are made from the private functions of a crate, so insta writes them: in the tests with `golden` in their name.

@@ -35,6 +35,7 @@ mod quorum;
 mod releases;
 mod restarts;
 mod rings;
+mod schemas;
 mod secrets;
 mod setup;
 mod silenced;
