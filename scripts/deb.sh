@@ -11,7 +11,7 @@ declare -A users=([gjallarhorn-exporter]='' [gjallarhorn-router]=gjallarhorn)
 declare -A suggests=([gjallarhorn-exporter]=$'\nSuggests: smartmontools' [gjallarhorn-router]='')
 declare -A summaries=(
   [gjallarhorn-exporter]='Prometheus exporter for ZFS, Raspberry Pi, MicroK8s and backups'
-  [gjallarhorn-router]='alert router from Alertmanager to Discord, mail and ntfy'
+  [gjallarhorn-router]='alert router from Alertmanager to Discord, mail and other services'
 )
 
 # The manual, and the files that it gives as examples. They keep their paths, so that the links between them work.

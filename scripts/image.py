@@ -26,7 +26,7 @@ SOURCE = os.environ.get("GJALLARHORN_HOME")
 # Description, port, state folder, and arguments.
 PROGRAMS = {
     "gjallarhorn-exporter": ("Prometheus exporter for ZFS, Raspberry Pi, MicroK8s and backups", 19134, "var/lib/gjallarhorn", ["serve"]),
-    "gjallarhorn-router": ("Alert router from Alertmanager to Discord, mail and ntfy", 19193, "var/lib/gjallarhorn-router",
+    "gjallarhorn-router": ("Alert router from Alertmanager to Discord, mail and other services", 19193, "var/lib/gjallarhorn-router",
                            ["serve", "--web.listen-address=:19193"]),
 }
 # As in the values of the Helm chart.

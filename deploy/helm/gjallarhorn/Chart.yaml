@@ -1,6 +1,6 @@
 apiVersion: v2
 name: gjallarhorn
-description: Alerts for ZFS pools, Raspberry Pis, MicroK8s and backups, sent to Discord, mail and ntfy
+description: Alerts for ZFS pools, Raspberry Pis, MicroK8s and backups, sent to Discord, mail and other services
 type: application
 version: 0.2.0
 appVersion: 0.2.0
