@@ -31,10 +31,16 @@ pub(super) struct Pace {
 }
 
 impl Pace {
-    /// A bucket that is full after `used`.
+    /// A bucket that is full after `used`. If an earlier process has left it nearly empty, that one was busy, and so is this one.
     pub(super) fn new(rate: Rate, now: Instant, used: Duration) -> Pace {
         let full_at = now + used.min(rate.interval * (rate.burst + 1));
-        Pace { rate, full_at, held_until: now, recent: VecDeque::new() }
+        let was_busy = used > rate.interval * (rate.burst / 2);
+        Pace {
+            rate,
+            full_at,
+            held_until: now,
+            recent: std::iter::repeat_n(now, if was_busy { MANY } else { 0 }).collect(),
+        }
     }
 
     /// How long it takes until the bucket is full.
@@ -88,6 +94,12 @@ mod tests {
             }
         }
         assert!(sent.windows(21).all(|requests| requests[20] - requests[0] >= MINUTE) && pace.is_busy(now));
+    }
+
+    #[test]
+    fn a_restart_in_a_storm_goes_on_combining() {
+        let now = Instant::now();
+        assert_eq!([4, 12].map(|used| Pace::new(RATE, now, used * SECOND).is_busy(now)), [false, true]);
     }
 
     #[test]
