@@ -152,7 +152,7 @@ fn hosts_are_removed_and_added(home: &Home) -> Result<()> {
 fn a_failed_reload_is_named(home: &Home) -> Result<()> {
     home.first().shell(
         "echo 'route: {}' >>/etc/prometheus/alertmanager.yml; echo 'rule_files: []' >>/etc/prometheus/prometheus.yml
-        systemctl reload prometheus prometheus-alertmanager",
+        systemctl kill --kill-whom=main --signal=HUP prometheus prometheus-alertmanager",
     )?;
     let failed = ["alertmanager: failed: its last reload failed", "prometheus: failed: its last reload failed"];
     home.until("gjallarhorn-router check; true", |said| failed.iter().all(|part| said.contains(part))).map(drop)

@@ -34,7 +34,8 @@ fn two_hosts_form_a_cluster_and_each_alert_is_sent_once() -> Result<()> {
         "{}",
         home.until(targets, |up| up.lines().count() == 9 && second.shell(targets).is_ok_and(|other| other == up))?
     );
-    println!("{}", first.shell("gjallarhorn-router check")?);
+    // An Alertmanager that was just restarted gets the Watchdog only when Prometheus repeats it.
+    println!("{}", home.until("gjallarhorn-router check", |said| !said.contains("failed"))?);
     println!("{}", second.shell("gjallarhorn-router check")?);
     ensure!(home.discord.messages().len() == 4, "{:#?}", home.discord.messages());
     ensure!(of_second.messages().is_empty(), "{:#?}", of_second.messages());
