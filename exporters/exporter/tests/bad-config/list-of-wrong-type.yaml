@@ -1,2 +1,2 @@
 zfs:
-  expected: tank
+  expected: tank, usb

@@ -1,3 +1,3 @@
 zfs:
   expected: [tank]
-  stale_after: 5m
+  stale-afer: 5m
