@@ -101,7 +101,12 @@ fn most_severe_first(mut alerts: Vec<&TrackedAlert>) -> Vec<&TrackedAlert> {
 /// The alert whose annotations are shown for the group: the most severe one that fires and that no other explains, of several the
 /// oldest. If none fires, the same of all alerts.
 pub(crate) fn main_alert(group: &Group) -> Option<&TrackedAlert> {
-    group.alerts.iter().max_by_key(|alert| {
+    most_important(group.alerts.iter())
+}
+
+/// The one of these alerts that stands for all.
+pub(crate) fn most_important<'a>(alerts: impl Iterator<Item = &'a TrackedAlert>) -> Option<&'a TrackedAlert> {
+    alerts.max_by_key(|alert| {
         (alert.firing, !alert.is_inhibited(), alert.severity, !alert.is_unknown(), Reverse(alert.started_at()))
     })
 }

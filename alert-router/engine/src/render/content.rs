@@ -8,7 +8,7 @@ use super::{line, unknown};
 use crate::describe::{self, MAX_TEXT};
 use crate::event::Suppression;
 use crate::names::GroupId;
-use crate::notification::Notification;
+use crate::notification::{Kind, Notification};
 use crate::policy::{Policy, Severity};
 use crate::state::group::TimelineEntry;
 use crate::state::{Group, TrackedAlert};
@@ -79,7 +79,11 @@ impl Content {
 
     /// The content of a message about one group.
     pub(super) fn for_group(id: &GroupId, group: &Group, policy: &Policy, notification: &Notification) -> Self {
-        let main_alert = describe::main_alert(group);
+        // A line about the alerts that have joined must not be followed by the command for an older one.
+        let news = notification.news();
+        let is_about_news = matches!(notification.kind, Kind::Joined | Kind::Escalated);
+        let new = group.firing().filter(|alert| is_about_news && news.contains(&alert.key));
+        let main_alert = describe::most_important(new).or_else(|| describe::main_alert(group));
         let firing_alert = main_alert.filter(|_| group.open);
         let delivery = group.delivery_state(&notification.attempt.target);
         let main_message = delivery.and_then(|delivery| delivery.main_message.as_ref());

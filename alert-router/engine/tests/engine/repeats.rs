@@ -160,3 +160,18 @@ fn one_alert_that_fired_twice_is_one_alert() {
     let end = world.deliver_next(&discord());
     assert!(!world.line(&end).contains("more"), "{}", world.line(&end));
 }
+
+#[test]
+fn the_message_about_an_alert_that_joins_has_its_own_advice() {
+    let [tank, usb] = [("tank", -60), ("usb", 600)].map(|(pool, offset)| {
+        let mut alert = alert("ZfsPoolDegraded", "critical", pool, offset);
+        alert.annotations.insert("action".to_owned(), format!("zpool replace {pool}"));
+        alert
+    });
+    let mut world = World::new(policy());
+    world.receive(hook("a", std::slice::from_ref(&tank))).deliver_next(&mail());
+    let joined = world.wait(15 * MINUTE).receive(hook("a", &[tank, usb])).deliver_next(&mail());
+    let text = format!("{:?}", world.mail(&joined));
+    assert_eq!(joined.kind, Kind::Joined);
+    assert!(text.contains("zpool replace usb") && !text.contains("zpool replace tank"), "{text}");
+}
