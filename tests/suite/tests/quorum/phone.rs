@@ -6,6 +6,7 @@ use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::chain::{Pace, World};
 use gjallarhorn_rig::discord::Message;
 use gjallarhorn_rig::dqlite::{Cluster, HostExporter};
+use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::wait::until;
 use gjallarhorn_suite::contract::line;
@@ -33,7 +34,7 @@ fn the_runbook_repairs_a_cluster_with_a_crashed_voter() -> Result<()> {
     assert!(alert.rang());
     assert_eq!(line::check_line("quorum", &expected), [""; 0]);
 
-    follow_runbook(&alert, &mut cluster, &exporters, crashed, &|line| println!("{line}"))?;
+    follow_runbook(&runbook_of(&alert, &world)?, &mut cluster, &exporters, crashed, &|line| println!("{line}"))?;
     world.phone("the end of the alert", |message| message.id == alert.id && message.content().starts_with('✅'))?;
     let rang: Vec<_> = world.discord.messages().into_iter().filter(Message::rang).collect();
     let lines: Vec<_> = rang.iter().map(Message::first_content).collect();
@@ -43,17 +44,15 @@ fn the_runbook_repairs_a_cluster_with_a_crashed_voter() -> Result<()> {
     Ok(())
 }
 
-/// Does the steps of the runbook that the message links. Steps that begin with "If" are skipped, because their
-/// condition is not met here.
+/// Does the steps of a runbook. Steps that begin with "If" are skipped, because their condition is not met here.
 fn follow_runbook(
-    alert: &Message,
+    page: &str,
     cluster: &mut Cluster,
     exporters: &[HostExporter],
     crashed: u8,
     print: Print<'_>,
 ) -> Result<()> {
-    let page = runbook_of(alert).with_context(|| format!("no runbook in {}", alert.everything()))?;
-    let steps = runbook::steps(&tree::read(&checkout().join("rules/runbooks").join(&page))?);
+    let steps = runbook::steps(&tree::read(&checkout().join("rules/runbooks").join(page))?);
     ensure!(steps.len() >= 3, "{page} has too few steps: {steps:#?}");
     let exporter = exporters.iter().find(|exporter| exporter.number() == crashed).context("no exporter on the host")?;
     for step in steps {
@@ -71,10 +70,13 @@ fn follow_runbook(
 }
 
 /// The file name of the runbook that the message links.
-fn runbook_of(alert: &Message) -> Option<String> {
+fn runbook_of(alert: &Message, world: &World) -> Result<String> {
     let text = alert.everything();
-    let (_, rest) = text.split_once("http://router.lan/runbooks/")?;
-    rest.split(|letter: char| !letter.is_alphanumeric()).next().map(|name| format!("{name}.md"))
+    let link = text.lines().find(|line| line.ends_with("#runbook")).with_context(|| format!("no runbook in {text}"))?;
+    let page =
+        http::get(&link.trim_end_matches("#runbook").replace("http://router.lan", &world.router.url("")))?.text();
+    let name = page.split_once("<h1>Runbook: ").and_then(|(_, rest)| rest.split_once('<'));
+    name.map(|(name, _)| format!("{name}.md")).with_context(|| format!("no runbook in {page}"))
 }
 
 /// Waits until every exporter reports that one more failure is survived.
