@@ -20,7 +20,7 @@ use crate::replay::Replay;
 const WAIT: Duration = Duration::from_secs(10);
 /// From this many bytes on the rows do not wait, so that no commit becomes too long. With fewer, nearly each row would
 /// write a page of each of the ledger's indexes.
-const MANY: usize = 512 << 10;
+const MANY: usize = 1 << 20;
 /// The most bytes that are kept.
 const MOST: usize = 4 << 20;
 

@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, Write};
 use flate2::Compression;
 use flate2::write::ZlibEncoder;
 use gjallarhorn_engine::CHECKPOINT_VERSION;
-use rusqlite::{Connection, Transaction, params};
+use rusqlite::{Connection, ToSql, Transaction, params};
 
 use super::error::JournalError;
 
@@ -16,6 +16,13 @@ const PART: usize = 256 << 10;
 const END_ATTEMPT: &str = "UPDATE attempt SET ended_ms = ?1, outcome = ?2, detail = ?3, remote = ?4 WHERE seq = (
     SELECT seq FROM (SELECT seq, target, number FROM attempt ORDER BY seq DESC LIMIT 1000)
     WHERE target = ?5 AND number = ?6 LIMIT 1)";
+
+/// The two statements of [`put`] for a table.
+macro_rules! into {
+    ($rest:literal) => {
+        [concat!("INSERT OR IGNORE INTO ", $rest), concat!("INSERT OR REPLACE INTO ", $rest)]
+    };
+}
 
 /// One row, or a small set of rows, of a commit.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -223,9 +230,11 @@ impl Entry {
             Entry::Webhook { seq, at_ms, delivery, source, body } => to
                 .prepare_cached("INSERT OR REPLACE INTO webhook VALUES(?,?,?,?,?)")?
                 .execute(params![sql(*seq), at_ms, delivery, source, body])?,
-            Entry::Inbox(row) => to
-                .prepare_cached("INSERT OR REPLACE INTO inbox VALUES(?,?,?,?,?)")?
-                .execute(params![sql(row.seq), row.delivery, row.at_ms, row.source, row.readable])?,
+            Entry::Inbox(row) => put(
+                to,
+                into!("inbox VALUES(?,?,?,?,?)"),
+                params![sql(row.seq), row.delivery, row.at_ms, row.source, row.readable],
+            )?,
             Entry::Event { seq, at_ms, kind, body } => to
                 .prepare_cached("INSERT OR REPLACE INTO event VALUES(?,?,?,?)")?
                 .execute(params![sql(*seq), at_ms, kind, body])?,
@@ -243,9 +252,11 @@ impl Entry {
                 row.target,
                 sql(row.number)
             ])?,
-            Entry::Decision(row) => to
-                .prepare_cached("INSERT OR REPLACE INTO decision VALUES(?,?,?,?,?,?,?)")?
-                .execute(params![sql(row.seq), row.n, row.at_ms, row.what, row.group, row.target, row.reason])?,
+            Entry::Decision(row) => put(
+                to,
+                into!("decision VALUES(?,?,?,?,?,?,?)"),
+                params![sql(row.seq), row.n, row.at_ms, row.what, row.group, row.target, row.reason],
+            )?,
             Entry::Bucket { webhook, route, remaining, wait_ms, until_ms } => to
                 .prepare_cached(
                     "INSERT OR REPLACE INTO bucket(webhook, route, remaining, until_ms, wait_ms) VALUES(?,?,?,?,?)",
@@ -269,16 +280,20 @@ fn write_checkpoint(to: &Transaction<'_>, seq: u64, at_ms: i64, body: &[u8]) -> 
 
 fn write_alert(to: &Transaction<'_>, row: &AlertRow) -> Result<usize, JournalError> {
     let AlertRow { seq, n, at_ms, fingerprint, name, group, firing, starts_ms } = row;
-    Ok(to.prepare_cached("INSERT OR REPLACE INTO alert VALUES(?,?,?,?,?,?,?,?)")?.execute(params![
-        sql(*seq),
-        n,
-        at_ms,
-        fingerprint,
-        name,
-        group,
-        firing,
-        starts_ms
-    ])?)
+    put(
+        to,
+        into!("alert VALUES(?,?,?,?,?,?,?,?)"),
+        params![sql(*seq), n, at_ms, fingerprint, name, group, firing, starts_ms],
+    )
+}
+
+/// Writes a row into a table with an index. It is replaced only if it is there: for each statement that may replace, SQLite keeps
+/// a copy of the pages that it changes, and that takes a quarter of the time of the journal's thread.
+fn put(to: &Transaction<'_>, [insert, replace]: [&str; 2], row: &[&dyn ToSql]) -> Result<usize, JournalError> {
+    match to.prepare_cached(insert)?.execute(row)? {
+        0 => Ok(to.prepare_cached(replace)?.execute(row)?),
+        written => Ok(written),
+    }
 }
 
 /// Writing into memory cannot fail.

@@ -84,6 +84,17 @@ fn repeating_a_commit_whose_answer_was_lost_changes_nothing() {
 }
 
 #[test]
+fn a_row_of_the_ledger_replaces_an_older_one_with_its_number() {
+    let (_directory, mut store) = open();
+    let Entry::Alert(row) = alert(1) else { panic!("an alert") };
+    store.commit(&[alert(1)]).expect("commits");
+    store.commit(&[Entry::Alert(AlertRow { name: "Other".into(), ..row })]).expect("commits");
+    let names: String =
+        store.connection().query_row("SELECT group_concat(name) FROM alert", [], |row| row.get(0)).expect("reads");
+    assert_eq!(names, "Other");
+}
+
+#[test]
 fn attempts_keep_their_number_and_their_end() {
     let (directory, mut store) = open();
     let started = AttemptRow { seq: 3, target: "phone".into(), number: 7, what: "new".into(), at_ms: 1 };
