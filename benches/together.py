@@ -31,6 +31,7 @@ ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", 0.1
         ("CPU of a scrape, bare text", "all_identity_us", "µs", 0.15),
         ("CPU of the whole process at a scrape every 15 s", "steady_ms", "ms", 0.5),
         ("– of it our children", "steady_child_ms", "ms", None),
+        ("– in the 120 s after the start, which come before", "start_ms", "ms", None),
         ("system calls of a scrape", "per_scrape", "", None),
         ("forks", "forks", "", None),
         ("idle RSS", "idle_kib", "KiB", 0.35),

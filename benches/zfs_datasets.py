@@ -32,6 +32,7 @@ ROWS = [
     ("– for each series", "series_us", "µs", 0.15),
     ("CPU of the whole process at a scrape every 15 s", "steady_ms", "ms", 0.5),
     ("– with `exclude: ['*']`", "without_ms", "ms", 0.5),
+    ("– in the 120 s after the start, which come before", "start_ms", "ms", None),
     ("processes started by scrapes", "forks", "", None),
     ("idle RSS", "idle_kib", "KiB", None),
     ("idle PSS, children included", "idle_pss_kib", "KiB", None),

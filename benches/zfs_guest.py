@@ -30,6 +30,7 @@ ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", 0.1
         ("CPU of a scrape, bare text", "all_identity_us", "µs", 0.15),
         ("CPU of the whole process at a scrape every 15 s", "steady_ms", "ms", 0.5),
         ("– of it our child", "steady_child_ms", "ms", None),
+        ("– in the 120 s after the start, which come before", "start_ms", "ms", None),
         ("system calls of a scrape", "per_scrape", "", None),
         ("forks", "forks", "", None),
         ("idle RSS", "idle_kib", "KiB", 0.35), ("idle RSS of its child", "child_kib", "KiB", None),

@@ -77,20 +77,27 @@ def scrapes(kept: http.client.HTTPConnection, pid: int, coding: str, count: int)
 
 def steady(plan: dict, pids: dict[str, int]) -> dict[str, dict]:
     """CPU milliseconds of the whole process, background included, over minutes of a scrape every 15 s, each on one connection
-    that stays open, as Prometheus keeps it."""
+    that stays open, as Prometheus keeps it. The first two minutes are counted apart: a new pool is read more often."""
     open_ = {name: connection(plan["programs"][name]["port"]) for name in pids}
     for kept in open_.values():
         get(kept, "gzip")
+    started = {name: cpu_ns(pid) for name, pid in pids.items()}
+    scrape_for(min(120, plan["steady_seconds"]), list(open_.values()))
     before = {name: (own_ns(pid), cpu_ns(pid)) for name, pid in pids.items()}
-    for _ in range(plan["steady_seconds"] // 15):
-        for name in pids:
-            get(open_[name], "gzip")
-        time.sleep(15)
+    scrape_for(plan["steady_seconds"], list(open_.values()))
     taken = {}
     for name, pid in pids.items():
         own, whole = own_ns(pid) - before[name][0], cpu_ns(pid) - before[name][1]
         taken[name] = {"steady_ms": round(whole / 1e6, 2), "steady_child_ms": round((whole - own) / 1e6, 2)}
+        taken[name]["start_ms"] = round((before[name][1] - started[name]) / 1e6, 2)
     return taken
+
+
+def scrape_for(seconds: int, connections: list[http.client.HTTPConnection]) -> None:
+    for _ in range(seconds // 15):
+        for kept in connections:
+            get(kept, "gzip")
+        time.sleep(15)
 
 
 def system_calls(port: int, pid: int, count: int) -> dict:
