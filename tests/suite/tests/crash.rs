@@ -14,6 +14,7 @@ use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::http;
 use gjallarhorn_rig::place::temporary;
 use gjallarhorn_rig::wait::{unix_now, until};
+use gjallarhorn_router::ledger::history;
 use gjallarhorn_suite::webhook::body;
 use serde_json::{Value, json};
 
@@ -87,10 +88,28 @@ fn survive(storm: Storm, target: &Target, name: &str) -> Result<Duration> {
     ensure!(target.mistakes() == 0, "seed {seed}: requests were invalid or came too early");
     let critical = accepted.iter().zip(0..storm.groups).step_by(2);
     let delays = critical.map(|(accepted, group)| arrived[&group].saturating_duration_since(*accepted));
-    let slowest = delays.max().context("no critical alert")?;
+    let slowest = match name {
+        "slack webhook" => slowest_by_ledger(storm, &mut router)?,
+        _ => delays.max().context("no critical alert")?,
+    };
     let (alerts, messages) = (storm.groups * storm.alerts, target.texts().len());
     println!("{name}: {alerts} alerts in {messages} messages and files; the slowest critical one took {slowest:.1?}");
     Ok(slowest)
+}
+
+/// The longest time from a critical group's webhook to its first delivered message. Only the router knows which groups a digest
+/// has counted.
+fn slowest_by_ledger(storm: Storm, router: &mut Router) -> Result<Duration> {
+    router.terminate(TOLD)?;
+    let episodes = history::episodes(router.state(), i64::MAX, usize::MAX)?;
+    let mut slowest = 0;
+    for name in (0..storm.groups).step_by(2).map(|group| format!("Storm{group:02}")) {
+        let episode = episodes.iter().rfind(|episode| episode.alerts.contains(&name)).context(name.clone())?;
+        let is_delivered = |text: &str| !text.contains(", failed") && !text.contains("no answer");
+        let first = episode.messages.iter().find(|message| is_delivered(&message.text));
+        slowest = slowest.max(first.with_context(|| format!("{name}: {episode:?}"))?.at_ms - episode.at_ms);
+    }
+    Ok(Duration::from_millis(slowest.try_into()?))
 }
 
 /// When each group had arrived whole. `sent_at` is set after the last webhook, to `None` if one has failed.
