@@ -92,6 +92,8 @@ pub struct ReportedAlert {
     pub is_lost: bool,
     /// Its annotation `nodes`, which decides whether a maintenance holds it back.
     pub nodes: Option<String>,
+    /// Its annotation `summary`.
+    pub summary: Option<String>,
 }
 
 impl Engine {
@@ -235,6 +237,7 @@ impl Engine {
             is_lost: alert.is_lost(),
             has_evidence: alert.evidence_id().is_some(),
             nodes: alert.annotations.get("nodes").map(str::to_owned),
+            summary: alert.annotations.get("summary").map(str::to_owned),
         };
         groups.flat_map(|group| group.firing().map(move |alert| (group, alert))).map(reported).collect()
     }

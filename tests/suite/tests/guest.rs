@@ -149,7 +149,9 @@ fn the_notification_for_an_offline_disk_says_how_many_more_can_fail() -> Result<
     odin.guest.scenario(&["offline", "tank", "0"])?;
     let lost = world.phone("the first disk", |message| message.content().contains("can lose 1 more"))?;
     assert!(lost.rang() && lost.content().starts_with("🟠 odin: pool tank lost a disk"), "{}", lost.content());
-    let first_mail = world.letter("its mail", |mail| mail.everything().contains("can lose 1 more"))?;
+    // If a scrape fails just as the alert begins, the number comes with an edit, and a mail has none.
+    let first_line = lost.first_content().trim_start_matches("🟠 ");
+    let first_mail = world.letter("its mail", |mail| mail.everything().contains(first_line))?;
 
     odin.guest.scenario(&["offline", "tank", "1"])?;
     let exhausted = world.phone("the second disk", |message| message.content().contains("can lose 0 more"))?;

@@ -176,7 +176,10 @@ impl GroupUpdate<'_, '_> {
         self.received.source.clone_into(&mut group.source);
         group.receiver.clone_from(&webhook.receiver);
         group.labels.clone_from(&webhook.group_labels);
-        group.external_url.clone_from(&webhook.external_url);
+        // A webhook that was made from Alertmanager's API has none.
+        if !webhook.external_url.is_empty() {
+            group.external_url.clone_from(&webhook.external_url);
+        }
     }
 
     /// Closes the group if all its alerts have ended.

@@ -20,6 +20,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use crate::discord::{Limits, Message, Peer};
+use crate::place::free_port;
 use crate::smtp::{Mail, Postfix};
 
 /// From a state of the machine to the phone: scrape, rule, group wait, journal, limiter, on a busy machine.
@@ -59,11 +60,12 @@ impl World {
     pub fn behind(exporters: &[(u16, String)], pace: Pace) -> Result<Self> {
         let discord = Peer::start(Limits::documented())?;
         let mail = Postfix::start(GREY)?;
-        let further = "external_url: http://router.lan\n".to_owned();
+        let port = free_port()?;
+        let further = format!("external_url: http://router.lan\nalertmanagers: ['http://127.0.0.1:{port}']\n");
         let wiring = Wiring { settle: "0s", further, ..Wiring::default() }.to_discord(&discord).to_mail(&mail);
         let mut router = Router::prepare(&wiring)?;
         router.start()?;
-        let alertmanager = Alertmanager::start(&router)?;
+        let alertmanager = Alertmanager::start_at(port, &router)?;
         let prometheus = Prometheus::start(exporters, pace, Some((&router, &alertmanager)))?;
         Ok(Self { discord, mail, router, alertmanager, prometheus })
     }

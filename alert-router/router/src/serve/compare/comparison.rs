@@ -3,6 +3,7 @@
 //! - An alert of this Alertmanager that fires here, and that it no longer has, is gone. This is certain only while it gets alerts at
 //!   all, which its alert Watchdog shows.
 //! - An alert that it has had for minutes, and that this router does not know, is processed like a webhook.
+//! - So is an alert whose line has other words there.
 //! - If it has silenced or inhibited all alerts of a group, its message says so.
 //!
 //! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only if the API has listed it, or another
@@ -94,6 +95,7 @@ impl Comparison {
             is_lost: false,
             has_evidence: false,
             nodes: None,
+            summary: None,
         };
         let alerts = firing.iter().flat_map(|group| &group.alerts).map(listed).collect();
         let sender = Sender { groups: firing.to_vec(), alerts, receivers: receivers.to_vec(), ..Sender::default() };
@@ -118,7 +120,7 @@ impl Comparison {
             let unsent = own.iter().flat_map(|group| &group.alerts).filter(is_unsent);
             let since = &mut self.senders.entry(sender.name.clone()).or_default().unsent;
             let unsent = lasting(since, unsent.map(|alert| alert.fingerprint.clone()), now, UNSENT_AFTER);
-            let wanted: BTreeSet<String> = unsent.into_iter().chain(with_other_nodes(sender, &listed)).collect();
+            let wanted: BTreeSet<String> = unsent.into_iter().chain(with_other_annotations(sender, &listed)).collect();
             let is_wanted = |group: &&&Group| group.alerts.iter().any(|alert| wanted.contains(&alert.fingerprint));
             differences.unsent = own.iter().filter(is_wanted).map(|group| group.webhook()).collect();
         }
@@ -192,12 +194,20 @@ impl Lasting {
     }
 }
 
-/// The fingerprints of alerts whose annotation `nodes` has changed. Alertmanager does not send that, and it may end a hold.
-fn with_other_nodes(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
+/// The fingerprints of alerts whose annotations have changed in a way that matters, which Alertmanager does not send. Other `nodes` may
+/// end a hold. Other words in the summary of our own rules name a disk that was not known at first, or give other advice.
+fn with_other_annotations(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
+    // A number may change with each evaluation.
+    fn words(text: Option<&str>) -> impl Iterator<Item = char> {
+        text.unwrap_or_default().chars().filter(|letter| letter.is_alphabetic())
+    }
     let has_changed = |alert: &&ReportedAlert| {
         let found = listed.get(alert.key.fingerprint.as_str()).filter(|found| found.is_sent() && found.sees_fault());
-        alert.nodes.is_some()
-            && found.is_some_and(|found| found.annotations["nodes"].as_str() != alert.nodes.as_deref())
+        found.is_some_and(|found| {
+            let [nodes, summary] = ["nodes", "summary"].map(|name| found.annotations[name].as_str());
+            (alert.nodes.is_some() && nodes != alert.nodes.as_deref())
+                || (alert.has_evidence && words(summary).ne(words(alert.summary.as_deref())))
+        })
     };
     sender.alerts.iter().filter(has_changed).map(|alert| alert.key.fingerprint.clone()).collect()
 }

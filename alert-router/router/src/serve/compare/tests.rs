@@ -100,6 +100,7 @@ fn sender(name: &str, receiver: &str, alerts: &[(&str, &str)]) -> Sender {
         is_lost: false,
         has_evidence: false,
         nodes: None,
+        summary: None,
     };
     let (name, receivers) = (name.to_owned(), vec![receiver.to_owned()]);
     Sender { name, receivers, alerts: alerts.iter().map(alert).collect(), ..Sender::default() }
@@ -204,5 +205,22 @@ fn another_missing_voter_is_passed_on_at_once() {
         let mut answer = answer("Quorum");
         answer.groups[0].alerts[0].annotations = json!({"nodes": nodes, "evidence": format!("{state} 9 9 Quorum")});
         assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{nodes}");
+    }
+}
+
+#[test]
+fn other_words_in_the_line_of_our_own_rule_are_passed_on_and_other_numbers_are_not() {
+    let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
+    senders[0].alerts[0].summary = Some("odin: pool tank DEGRADED. Resilvering, 12 min left".to_owned());
+    for (has_evidence, summary, state, count) in [
+        (true, "odin: pool tank DEGRADED. Resilvering, 9 min left", "fault", 0),
+        (true, "odin: pool tank lost a disk (bay 3). Replace it", "fault", 1),
+        (true, "odin: pool tank DEGRADED. See zpool status tank", "no_data", 0),
+        (false, "odin: pool tank lost a disk (bay 3). Replace it", "fault", 0),
+    ] {
+        senders[0].alerts[0].has_evidence = has_evidence;
+        let mut answer = answer("Pool");
+        answer.groups[0].alerts[0].annotations = json!({"summary": summary, "evidence": format!("{state} 9 9 Pool")});
+        assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{summary}, {state}");
     }
 }
