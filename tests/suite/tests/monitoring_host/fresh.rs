@@ -28,6 +28,8 @@ fn debian_13() -> Result<()> {
 #[ignore = "needs root and `make package`"]
 fn hosts_and_settings_are_changed_later() -> Result<()> {
     let home = follow_the_readme("trixie")?;
+    home.hosts[1].shell("test ! -e /bin/kill && systemctl reload gjallarhorn-exporter")?;
+    home.first().shell("systemctl reload gjallarhorn-router")?;
     hosts_are_removed_and_added(&home)?;
     settings_outlast_an_upgrade(&home)?;
     a_failed_reload_is_named(&home)
