@@ -14,7 +14,8 @@ mod partner;
 mod questions;
 mod servers;
 mod service;
-mod yaml;
+#[doc(hidden)] // For its fuzz target.
+pub mod yaml;
 
 use std::path::Path;
 use std::process::ExitCode;

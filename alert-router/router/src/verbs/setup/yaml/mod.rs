@@ -17,7 +17,7 @@ const MERGES: usize = 8;
 
 /// What happens to an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) enum Action {
+pub enum Action {
     Prepend,
     Append,
     Remove,
@@ -25,7 +25,7 @@ pub(super) enum Action {
 
 /// One change of a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Edit {
+pub struct Edit {
     action: Action,
     /// Keys, and numbers of items.
     path: Vec<String>,
@@ -39,7 +39,7 @@ pub(super) struct Edit {
 
 impl Edit {
     /// `path` has dots between its parts.
-    pub(super) fn new(action: Action, path: &str, item: impl Into<String>, comment: &str) -> Edit {
+    pub fn new(action: Action, path: &str, item: impl Into<String>, comment: &str) -> Edit {
         let path = path.split('.').map(str::to_owned).collect();
         Edit { action, path, item: item.into(), comment: comment.to_owned(), key: None }
     }
@@ -52,7 +52,7 @@ impl Edit {
     ///
     /// # Errors
     /// The text is no YAML, or has a shape that cannot be changed. The error then says what a person should write.
-    pub(super) fn apply(&self, text: &str) -> Result<String> {
+    pub fn apply(&self, text: &str) -> Result<String> {
         if self.action == Action::Remove { self.remove(text, &self.path) } else { self.add(text) }
     }
 
@@ -60,7 +60,7 @@ impl Edit {
     ///
     /// # Errors
     /// As [`Edit::apply`].
-    pub(super) fn revert(&self, text: &str) -> Result<String> {
+    pub fn revert(&self, text: &str) -> Result<String> {
         let tree = tree(text)?;
         if self.action == Action::Remove {
             return if self.position(&tree, &self.path)?.is_some() { Ok(text.to_owned()) } else { self.add(text) };
@@ -121,7 +121,7 @@ impl Edit {
 ///
 /// # Errors
 /// It is no YAML.
-pub(super) fn tree(text: &str) -> Result<Value> {
+pub fn tree(text: &str) -> Result<Value> {
     let mut tree: Value = yaml_serde::from_str(text.trim_start_matches('\u{feff}'))?;
     for _ in 0..MERGES {
         tree.apply_merge()?;
@@ -130,7 +130,7 @@ pub(super) fn tree(text: &str) -> Result<Value> {
 }
 
 /// The items of a list; none of anything else.
-pub(super) fn items(value: &Value) -> &[Value] {
+pub fn items(value: &Value) -> &[Value] {
     value.as_sequence().map_or(&[], Vec::as_slice)
 }
 
