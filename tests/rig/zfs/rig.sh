@@ -67,10 +67,11 @@ smart_options() { # adds the disks of --smart to qemu_disks
 
 launch() {
   local cpu forwards systemd root=$image/root.img snapshot=on
+  # In QEMU 7.2 the emulated instruction cmpxchg16b can damage the flags, and the kernel panics.
   case $accel in
     kvm) cpu=(-accel kvm -cpu host) ;;
-    tcg) cpu=(-accel "tcg,thread=multi" -cpu max) ;;
-    count) cpu=(-accel "tcg,thread=single" -icount "shift=1,sleep=on" -cpu max) ;;
+    tcg) cpu=(-accel "tcg,thread=multi" -cpu "max,cx16=off") ;;
+    count) cpu=(-accel "tcg,thread=single" -icount "shift=1,sleep=on" -cpu "max,cx16=off") ;;
     *) usage ;;
   esac
   forwards=$(printf '%s\n' "${ports[@]:-}" | sed -n 's/^\([0-9]*\):\([0-9]*\)$/,hostfwd=tcp:127.0.0.1:\1-:\2/p' | tr -d '\n')
