@@ -255,7 +255,9 @@ fn hastened(line: &str, pace: Pace) -> String {
     let line = match last.parse() {
         Ok(seconds) if waits => format!("{start} {}", pace.seconds(seconds)),
         // A count shows health if there is data from the beginning of its window.
-        _ if start.ends_with(" offset") && !line.contains("gjallarhorn:") => format!("{start} 10s"),
+        _ if start.ends_with(" offset") && !line.contains("gjallarhorn:") => {
+            format!("{start} 10s{}", last.trim_start_matches(char::is_alphanumeric))
+        }
         _ if COUNTS.iter().any(|function| line.contains(function)) => {
             WINDOWS.iter().fold(line.to_owned(), |line, (window, short)| line.replace(window, short))
         }
