@@ -2,7 +2,7 @@
 
 use std::future::Future;
 use std::io;
-use std::net::{SocketAddr, ToSocketAddrs as _};
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -15,8 +15,8 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
 use tokio::time::{Instant, timeout, timeout_at};
 
-use crate::blocking::LOOKUPS;
 use crate::error::{Error, ErrorKind, Stage, innermost};
+use crate::lookup::lookup;
 use crate::message::Peer;
 use crate::proxy::{Proxy, are_local};
 use crate::settings::Settings;
@@ -113,12 +113,7 @@ async fn tunnel(stream: TcpStream, peer: &Peer, proxy: &Proxy) -> Result<TokioIo
 /// The addresses of a peer.
 async fn resolve(peer: &Peer) -> Result<Vec<SocketAddr>, Error> {
     let failed = |detail: String| Error::new(ErrorKind::Dns, Stage::Resolve, detail);
-    if let Ok(address) = peer.host.parse() {
-        return Ok(vec![SocketAddr::new(address, peer.port)]);
-    }
-    let name = (peer.host.clone(), peer.port);
-    let found = LOOKUPS.run(move || name.to_socket_addrs()).await.flatten();
-    let found: Vec<SocketAddr> = found.map_err(|error| failed(error.to_string()))?.collect();
+    let found = lookup(&peer.host, peer.port).await.map_err(|error| failed(error.to_string()))?;
     if found.is_empty() {
         return Err(failed("the name has no address".into()));
     }

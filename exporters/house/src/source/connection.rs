@@ -1,7 +1,7 @@
 //! A TCP connection with one deadline for everything: opening it, and all reading and writing.
 
 use std::io::{self, Read, Write};
-use std::net::{SocketAddr, TcpStream, ToSocketAddrs as _};
+use std::net::TcpStream;
 use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
@@ -47,7 +47,7 @@ impl Connection {
     /// # Errors
     /// The name has no address, or none of them accepts.
     pub fn open(host: &str, port: u16, deadline: Deadline) -> io::Result<Connection> {
-        let addresses: Vec<SocketAddr> = (host, port).to_socket_addrs()?.collect();
+        let addresses = gjallarhorn_client::addresses(host, port)?;
         let mut last = io::Error::new(io::ErrorKind::NotFound, "the name has no address");
         for (index, address) in addresses.iter().enumerate() {
             let share = deadline.left()? / u32::try_from(addresses.len() - index).unwrap_or(1);

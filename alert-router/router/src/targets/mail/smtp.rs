@@ -143,7 +143,8 @@ impl<'a> Session<'a> {
             ));
         }
         let broken = |error: std::io::Error| SmtpError::connection(Step::Greeting, &error);
-        let socket = TcpStream::connect((settings.host.as_str(), settings.port)).await.map_err(broken)?;
+        let addresses = gjallarhorn_client::lookup(&settings.host, settings.port).await.map_err(broken)?;
+        let socket = TcpStream::connect(&addresses[..]).await.map_err(broken)?;
         let hostname = nix::unistd::gethostname().unwrap_or_default();
         let hello = hello(&settings.hello, &hostname.to_string_lossy(), socket.local_addr().map_err(broken)?.ip());
         if settings.encryption == Encryption::Tls {

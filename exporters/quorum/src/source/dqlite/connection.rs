@@ -108,7 +108,10 @@ impl Resolver {
 impl Default for Resolver {
     /// The system's resolver.
     fn default() -> Resolver {
-        Resolver::new(|address| Ok(address.to_socket_addrs()?.collect()))
+        Resolver::new(|address| match address.rsplit_once(':').map(|(host, port)| (host, port.parse())) {
+            Some((host, Ok(port))) if !host.starts_with('[') => gjallarhorn_client::addresses(host, port),
+            _ => Ok(address.to_socket_addrs()?.collect()),
+        })
     }
 }
 

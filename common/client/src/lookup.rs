@@ -1,0 +1,51 @@
+//! The addresses of a host name.
+
+use std::io;
+use std::net::{SocketAddr, ToSocketAddrs as _};
+
+use dns_lookup::{AddrFamily, AddrInfoHints, SockType, getaddrinfo};
+
+use crate::blocking::LOOKUPS;
+
+/// Asks the system's resolver, and blocks.
+///
+/// The resolver of musl fails if the DNS server has an IPv4 address but gives no answer about IPv6. dnsmasq and Pi-hole do that with
+/// a local name while they reach no other server. So after a failure it is asked for IPv4 alone.
+///
+/// # Errors
+/// That of the first lookup.
+pub fn addresses(host: &str, port: u16) -> io::Result<Vec<SocketAddr>> {
+    (host, port).to_socket_addrs().map(Vec::from_iter).or_else(|error| ipv4(host, port).map_err(|_| error))
+}
+
+/// The same on another thread.
+///
+/// # Errors
+/// As [`addresses`], or the thread cannot be started.
+pub async fn lookup(host: &str, port: u16) -> io::Result<Vec<SocketAddr>> {
+    if let Ok(address) = host.parse() {
+        return Ok(vec![SocketAddr::new(address, port)]);
+    }
+    let host = host.to_owned();
+    LOOKUPS.run(move || addresses(&host, port)).await.flatten()
+}
+
+fn ipv4(host: &str, port: u16) -> io::Result<Vec<SocketAddr>> {
+    let hints = AddrInfoHints {
+        address: AddrFamily::Inet.into(),
+        socktype: SockType::Stream.into(),
+        ..AddrInfoHints::default()
+    };
+    getaddrinfo(Some(host), None, Some(hints))?.map(|found| Ok(SocketAddr::new(found?.sockaddr.ip(), port))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_second_lookup_gives_only_ipv4_with_the_port() {
+        let found = ipv4("localhost", 587).unwrap();
+        assert!(!found.is_empty() && found.iter().all(|address| address.to_string() == "127.0.0.1:587"), "{found:?}");
+    }
+}
