@@ -67,7 +67,7 @@ smart_options() { # adds the disks of --smart to qemu_disks
 
 launch() {
   local cpu forwards systemd root=$image/root.img snapshot=on
-  # In QEMU 7.2 the emulated instruction cmpxchg16b can damage the flags, and the kernel panics.
+  # Without cmpxchg16b, because QEMU 7.2 is suspected of damaging the flags there, which makes the kernel panic.
   case $accel in
     kvm) cpu=(-accel kvm -cpu host) ;;
     tcg) cpu=(-accel "tcg,thread=multi" -cpu "max,cx16=off") ;;
