@@ -9,8 +9,8 @@ use crate::blocking::LOOKUPS;
 
 /// Asks the system's resolver, and blocks.
 ///
-/// The resolver of musl fails if the DNS server has an IPv4 address but gives no answer about IPv6. dnsmasq and Pi-hole do that with
-/// a local name while they reach no other server. So after a failure it is asked for IPv4 alone.
+/// The resolver of musl fails if the DNS server has an IPv4 address but gives no answer about IPv6. dnsmasq does that for a local
+/// name if it has no upstream server. So after a failure the resolver is asked for IPv4 alone.
 ///
 /// # Errors
 /// That of the first lookup.

@@ -3,7 +3,7 @@
 //! - An alert of this Alertmanager that fires here, and that it no longer has, is gone. This is certain only while it gets alerts at
 //!   all, which its alert Watchdog shows.
 //! - An alert that it has had for minutes, and that this router does not know, is processed like a webhook.
-//! - So is an alert whose line has other words there.
+//! - The same is done if the words of its summary have changed.
 //! - If it has silenced or inhibited all alerts of a group, its message says so.
 //!
 //! The name of a sender does not say who is behind it. So an alert is one of this Alertmanager only if the API has listed it, or another
