@@ -197,10 +197,6 @@ impl Lasting {
 /// The fingerprints of alerts whose annotations have changed in a way that matters, which Alertmanager does not send. Other `nodes` may
 /// end a hold. Other words in the summary of our own rules name a disk that was not known at first, or give other advice.
 fn with_other_annotations(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
-    // A number may change with each evaluation.
-    fn words(text: Option<&str>) -> impl Iterator<Item = char> {
-        text.unwrap_or_default().chars().filter(|letter| letter.is_alphabetic())
-    }
     let has_changed = |alert: &&ReportedAlert| {
         let found = listed.get(alert.key.fingerprint.as_str()).filter(|found| found.is_sent() && found.sees_fault());
         found.is_some_and(|found| {
@@ -210,6 +206,15 @@ fn with_other_annotations(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
         })
     };
     sender.alerts.iter().filter(has_changed).map(|alert| alert.key.fingerprint.clone()).collect()
+}
+
+/// The words of a summary without its amounts and times, which may change with each evaluation. The digits of a name, a serial number
+/// or a guid stay.
+fn words(summary: Option<&str>) -> impl Iterator<Item = &str> {
+    const LONGEST_AMOUNT: usize = 12;
+    let all = summary.unwrap_or_default().split_whitespace();
+    all.map(|word| word.trim_matches(|letter: char| letter.is_ascii_punctuation()))
+        .filter(|word| !word.starts_with(|letter: char| letter.is_ascii_digit()) || word.len() > LONGEST_AMOUNT)
 }
 
 /// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not have is left as it is.

@@ -224,3 +224,21 @@ fn other_words_in_the_line_of_our_own_rule_are_passed_on_and_other_numbers_are_n
         assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{summary}, {state}");
     }
 }
+
+#[test]
+fn a_name_that_differs_only_in_digits_is_passed_on() {
+    for (before, after_it, count) in [
+        ("lost a disk (bay 3, serial …K7PZ)", "lost a disk (bay 4, serial …K8PZ)", 1),
+        ("lost a disk (WWN …0003)", "lost a disk (WWN …0004)", 1),
+        ("Replace guid 9184716305528843071 (serial unknown)", "Replace guid 305528843071918471 (serial unknown)", 1),
+        ("Read the log of kubelite on pi-1", "Read the log of kubelite on pi-2", 1),
+        ("cannot write (190.7MiB free) since 00:01 UTC", "cannot write (4kiB free) since 00:02 UTC", 0),
+    ] {
+        let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
+        senders[0].alerts[0].summary = Some(before.to_owned());
+        senders[0].alerts[0].has_evidence = true;
+        let mut answer = answer("Pool");
+        answer.groups[0].alerts[0].annotations = json!({"summary": after_it, "evidence": "fault 9 9 Pool"});
+        assert_eq!(after(0, &senders, &answer)[0].unsent.len(), count, "{after_it}");
+    }
+}
