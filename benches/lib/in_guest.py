@@ -42,12 +42,27 @@ def running(programs: dict[str, dict]):
     try:
         for program in programs.values():
             wait_until_ready(program["port"])
-        time.sleep(10)  # first polls and the runtimes' own start are over
+        time.sleep(10)  # the runtimes' own start is over
+        for program in programs.values():
+            wait_for_sources(program["port"])
         yield {name: child.pid for name, child in started.items()}
     finally:
         for child in started.values():
             child.terminate()
             child.wait(timeout=20)
+
+
+def wait_for_sources(port: int) -> None:
+    """A page without the report on a pool, or without its datasets, would be smaller and cheaper than a real one."""
+    for _ in range(60):
+        ready = connection(port)
+        ready.request("GET", "/-/ready")
+        is_ready = ready.getresponse().status != 503
+        failed = re.findall(rb'source="(?:pool_stats|datasets)",item="\w*",state="(?!ok")\w+"', get(connection(port)))
+        if is_ready and not failed:
+            return
+        time.sleep(5)
+    sys.exit(f"port {port}: not all sources were read: {failed}")
 
 
 def connection(port: int) -> http.client.HTTPConnection:
