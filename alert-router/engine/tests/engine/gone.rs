@@ -1,6 +1,6 @@
 //! Alertmanager's API no longer lists an alert whose end it never reported.
 
-use gjallarhorn_engine::{AlertKey, DecisionKind, Event, Kind};
+use gjallarhorn_engine::{AlertKey, DecisionKind, Event, Kind, Webhook};
 
 use crate::support::{HOUR, World, critical, discord, hook, policy, warning};
 
@@ -29,4 +29,14 @@ fn an_alert_that_the_sender_has_lost_ends() {
     // The late report of Alertmanager changes nothing, and neither does an alert of another sender.
     world.apply(&Event::Gone { source: "other".into(), alerts: keys });
     assert_eq!(world.deliver_all(&discord()), []);
+}
+
+/// The comparison with the API tells the alerts of an Alertmanager from those of other senders by this address.
+#[test]
+fn a_webhook_that_was_made_from_the_api_keeps_the_address_of_the_sender() {
+    let mut world = World::new(policy());
+    world.receive(Webhook { external_url: "http://pi-1:9093".into(), ..hook("odin", &[critical("tank")]) });
+    world.wait(HOUR).receive(hook("odin", &[critical("tank"), warning("usb")]));
+    let origins: Vec<_> = world.engine.reported_alerts("am").into_iter().map(|alert| alert.origin).collect();
+    assert_eq!(origins, ["http://pi-1:9093"; 2]);
 }
