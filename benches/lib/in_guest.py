@@ -42,7 +42,7 @@ def running(programs: dict[str, dict]):
     try:
         for program in programs.values():
             wait_until_ready(program["port"])
-        time.sleep(10)  # the runtimes' own start is over
+        time.sleep(30)  # the start is over, and so are the first seconds of a new pool, in which its report can be missing
         for program in programs.values():
             wait_for_sources(program["port"])
         yield {name: child.pid for name, child in started.items()}
@@ -55,11 +55,10 @@ def running(programs: dict[str, dict]):
 def wait_for_sources(port: int) -> None:
     """A page without the report on a pool, or without its datasets, would be smaller and cheaper than a real one."""
     for _ in range(60):
-        ready = connection(port)
-        ready.request("GET", "/-/ready")
-        is_ready = ready.getresponse().status != 503
-        failed = re.findall(rb'source="(?:pool_stats|datasets)",item="\w*",state="(?!ok")\w+"', get(connection(port)))
-        if is_ready and not failed:
+        page = get(connection(port))
+        failed = re.findall(rb'source="(?:pool_stats|datasets)",item="\w*",state="(?!ok")\w+"', page)
+        has_report = b"\nzfs_vdev_info{" in page or b"\ngjallarhorn_build_info{" not in page
+        if has_report and not failed:
             return
         time.sleep(5)
     sys.exit(f"port {port}: not all sources were read: {failed}")
