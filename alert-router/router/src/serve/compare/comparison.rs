@@ -10,6 +10,7 @@
 //! alert of the same sender with the same `externalURL`.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::net::IpAddr;
 use std::time::Duration;
 
 use gjallarhorn_engine::{AlertKey, GroupId, ReportedAlert, ReportedGroup, Suppression, Timestamp};
@@ -208,13 +209,17 @@ fn with_other_annotations(sender: &Sender, listed: &Listed<'_>) -> Vec<String> {
     sender.alerts.iter().filter(has_changed).map(|alert| alert.key.fingerprint.clone()).collect()
 }
 
-/// The words of a summary without its amounts and times, which may change with each evaluation. The digits of a name, a serial number
-/// or a guid stay.
+/// The words of a summary without its amounts and times, which may change with each evaluation. The digits of a name, an address, a
+/// serial number or a guid stay.
 fn words(summary: Option<&str>) -> impl Iterator<Item = &str> {
     const LONGEST_AMOUNT: usize = 12;
     let all = summary.unwrap_or_default().split_whitespace();
-    all.map(|word| word.trim_matches(|letter: char| letter.is_ascii_punctuation()))
-        .filter(|word| !word.starts_with(|letter: char| letter.is_ascii_digit()) || word.len() > LONGEST_AMOUNT)
+    let is_amount = |word: &str| {
+        word.starts_with(|letter: char| letter.is_ascii_digit())
+            && word.len() <= LONGEST_AMOUNT
+            && word.parse::<IpAddr>().is_err()
+    };
+    all.map(|word| word.trim_matches(|letter: char| letter.is_ascii_punctuation())).filter(move |word| !is_amount(word))
 }
 
 /// The groups that Alertmanager no longer sends, or sends again. One with an alert that it does not have is left as it is.

@@ -232,6 +232,7 @@ fn a_name_that_differs_only_in_digits_is_passed_on() {
         ("lost a disk (WWN …0003)", "lost a disk (WWN …0004)", 1),
         ("Replace guid 9184716305528843071 (serial unknown)", "Replace guid 305528843071918471 (serial unknown)", 1),
         ("Read the log of kubelite on pi-1", "Read the log of kubelite on pi-2", 1),
+        ("voter 192.168.1.12 is down", "voter 192.168.1.13 is down", 1),
         ("cannot write (190.7MiB free) since 00:01 UTC", "cannot write (4kiB free) since 00:02 UTC", 0),
     ] {
         let mut senders = [sender("alertmanager", "router", &[("Pool", "am")])];
