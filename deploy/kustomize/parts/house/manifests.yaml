@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -152,7 +152,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -296,7 +296,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -534,7 +534,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -1122,7 +1122,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -1668,7 +1668,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -1854,7 +1854,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/component: exporter
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -34,7 +34,7 @@ metadata:
     app.kubernetes.io/component: quorum
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -60,7 +60,7 @@ metadata:
     app.kubernetes.io/component: router
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   selector:
@@ -86,7 +86,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -1612,7 +1612,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -2022,7 +2022,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -2221,7 +2221,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -2840,7 +2840,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -3275,7 +3275,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -3522,7 +3522,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -3812,7 +3812,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -4000,7 +4000,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -4986,7 +4986,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -5598,7 +5598,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -6621,7 +6621,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
@@ -6778,7 +6778,7 @@ metadata:
     app.kubernetes.io/component: rules
     app.kubernetes.io/instance: gjallarhorn
     app.kubernetes.io/name: gjallarhorn
-    app.kubernetes.io/version: 0.2.0
+    app.kubernetes.io/version: 0.3.0
     release: kube-prometheus-stack
 spec:
   groups:
