@@ -1,8 +1,11 @@
 #!/bin/bash
 # deb.sh [ARCHITECTURE...]: pack the static programs in dist/ (amd64 and arm64) as Debian packages, dist/PACKAGE_VERSION_ARCHITECTURE.deb. Needs only dpkg-deb.
 # GJALLARHORN_DIST names another folder. The same sources give the same bytes: every time in a package is that of the last commit.
+# The packages are compressed with xz. DPKG_DEB_COMPRESSOR_TYPE=none packs large debug programs faster.
 # shellcheck source=scripts/release.sh
 . "$(dirname "${BASH_SOURCE[0]}")/release.sh"
+shopt -s inherit_errexit
+export DPKG_DEB_COMPRESSOR_TYPE=${DPKG_DEB_COMPRESSOR_TYPE:-xz}
 dist=${GJALLARHORN_DIST:-dist}
 maintainer="${DEBFULLNAME:-Gjallarhorn} <${DEBEMAIL:-nobody@gjallarhorn.invalid}>"
 homepage=${GJALLARHORN_HOME:+$'\n'Homepage: $GJALLARHORN_HOME}
@@ -36,7 +39,8 @@ runnable() { # PACKAGE
     program=$dist/${targets[$architecture]}/$1
     if "$program" --version >/dev/null 2>&1; then echo "$program" && return; fi
   done
-  cargo build --locked --target-dir target -p gjallarhorn-exporter -p gjallarhorn-router && echo "target/debug/$1"
+  cargo build --locked --target-dir target -p gjallarhorn-exporter -p gjallarhorn-router
+  echo "target/debug/$1"
 }
 
 # Man page, completions, rules and dashboards are written by the program itself.
@@ -57,7 +61,8 @@ generated() { # PACKAGE
 }
 
 documents() { # PACKAGE
-  local file
+  local file date
+  date=$(LC_ALL=C date -uRd "@$SOURCE_DATE_EPOCH")
   find "${manual[@]}" -type f | while IFS= read -r file; do put 644 "$file" "usr/share/doc/$1/$file"; done
   {
     printf 'Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/\nUpstream-Name: gjallarhorn\n\n'
@@ -67,12 +72,13 @@ documents() { # PACKAGE
   } | install -D -m 644 /dev/stdin "$tree/usr/share/doc/$1/copyright"
   {
     printf '%s (%s) stable; urgency=medium\n\n  * See CHANGELOG.md.\n\n' "$1" "$version"
-    printf ' -- %s  %s\n' "$maintainer" "$(LC_ALL=C date -uRd "@$SOURCE_DATE_EPOCH")"
+    printf ' -- %s  %s\n' "$maintainer" "$date"
   } | put_gz "usr/share/doc/$1/changelog.gz"
 }
 
 control() { # PACKAGE ARCHITECTURE
-  local script
+  local script size
+  size=$(du -sk --apparent-size "$tree/usr" "$tree/etc" | awk '{ n += $1 } END { print n }')
   mkdir "$tree/DEBIAN"
   for script in postinst prerm postrm; do
     sed "s/@PACKAGE@/$1/g; s/@CONFIG@/${1#gjallarhorn-}.yaml/g; s/@STATE@/${states[$1]}/g; s/@USER@/${users[$1]}/g" \
@@ -85,7 +91,7 @@ Package: $1
 Version: $version
 Architecture: $2
 Maintainer: $maintainer
-Installed-Size: $(du -sk --apparent-size "$tree/usr" "$tree/etc" | awk '{ n += $1 } END { print n }')
+Installed-Size: $size
 Depends: init-system-helpers (>= 1.54~), passwd, systemd${suggests[$1]}
 Section: net
 Priority: optional$homepage
@@ -117,7 +123,7 @@ pack() { # PACKAGE ARCHITECTURE
   control "$1" "$2"
   find "$tree" -type d -exec chmod 755 {} +
   find "$tree" -exec touch --no-dereference --date="@$SOURCE_DATE_EPOCH" {} +
-  dpkg-deb --root-owner-group -Zxz --build "$tree" "$file" >/dev/null
+  dpkg-deb --root-owner-group --build "$tree" "$file" >/dev/null
   rm -rf "$tree"
   printf '%-50s %10d bytes\n' "$file" "$(stat -c %s "$file")"
 }
