@@ -13,6 +13,7 @@ pub mod render;
 pub mod send_test;
 pub mod serve;
 pub mod setup;
+mod system;
 
 use std::process::ExitCode;
 

@@ -12,11 +12,11 @@ use anyhow::{Context, Result, anyhow};
 use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS, Program};
 use super::plan::{File, Reader};
 use super::show::without_secrets;
-use super::system::{self, Unit, systemctl};
 use crate::config::Config;
 use crate::serve::reload::{DEFAULT_FILE, Source};
 use crate::terminal::print;
 use crate::verbs::setup::{disk, service};
+use crate::verbs::system::{self, Unit, systemctl};
 
 /// The services that read the files.
 #[derive(Clone, Copy, Debug)]

@@ -13,8 +13,8 @@ use serde::de::DeserializeOwned;
 use url::Url;
 
 use super::network;
-use super::system::{Unit, until};
 use crate::config::{Access, Config};
+use crate::verbs::system::{Unit, until};
 
 /// What to read if this machine is not as `setup` needs it.
 pub(super) const BY_HAND: &str =

@@ -5,10 +5,10 @@ use std::net::{IpAddr, Ipv6Addr};
 use anyhow::{Context, Result, bail, ensure};
 
 use super::network;
-use super::system::hostname;
 use crate::config::Access;
 use crate::names::{is_host, is_this_machine};
 use crate::terminal::print;
+use crate::verbs::system::hostname;
 
 const PORT: u16 = 19134;
 const NODE_EXPORTER_PORT: u16 = 9100;

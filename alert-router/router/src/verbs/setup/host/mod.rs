@@ -23,7 +23,6 @@ mod report;
 mod router;
 mod run;
 mod show;
-mod system;
 mod targets;
 mod test_alert;
 mod undo;
@@ -39,12 +38,12 @@ use crate::config::Config;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::terminal::print;
 use crate::verbs::cli::{Options, SetupOptions};
+use crate::verbs::system::Unit;
 use daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
 use hosts::Host;
 use packages::Missing;
 use record::Record;
 use run::Run;
-use system::Unit;
 
 /// Whether there is such a setup for the router with this file.
 pub(super) fn is_set_up(config_file: &Path) -> bool {

@@ -6,10 +6,10 @@ use anyhow::{Result, bail};
 
 use super::daemon::{ALERTMANAGER, BY_HAND, PROMETHEUS};
 use super::network;
-use super::system::{Unit, run, systemctl};
 use crate::config::{Access, Config};
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
+use crate::verbs::system::{Unit, run, systemctl};
 
 const NODE_EXPORTER: &str = "prometheus-node-exporter";
 

@@ -10,10 +10,10 @@ use yaml_serde::Value;
 use super::daemon::Daemon;
 use super::network;
 use super::plan::{File, Kind, Reader};
-use super::system::{hostname, until};
 use super::targets::{List, Targets};
 use crate::alerts::{self, FOLDER};
 use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
+use crate::verbs::system::{hostname, until};
 
 /// The rules of the exporter's package, which have no settings.
 const PACKAGED: &str = "/usr/share/gjallarhorn-exporter/rules";

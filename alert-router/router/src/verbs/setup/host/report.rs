@@ -7,11 +7,11 @@ use super::daemon::Daemon;
 use super::hosts::Host;
 use super::network;
 use super::prometheus::{Answer, Target};
-use super::system::{hostname, until};
 use super::targets::Targets;
 use crate::alerts::SETTINGS;
 use crate::config::Config;
 use crate::terminal::print;
+use crate::verbs::system::{hostname, until};
 
 /// How many seconds the first scrape may take: the longest interval, and some more.
 const FIRST_SCRAPE: u64 = 140;

@@ -9,7 +9,6 @@ use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon};
 use super::network;
 use super::plan::{File, Kind, Reader};
-use super::system::hostname;
 use crate::config::Config;
 use crate::pages::access::{is_open, is_reachable};
 use crate::targets::setup::Setup;
@@ -18,6 +17,7 @@ use crate::verbs::receiver;
 use crate::verbs::setup::disk::Rights;
 use crate::verbs::setup::files::{self, Change};
 use crate::verbs::setup::{first_target, partner, questions};
+use crate::verbs::system::hostname;
 
 /// The new configuration, and its new secrets. Asks only if there is no target at all.
 pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<(Config, Setup)> {

@@ -13,7 +13,6 @@ use super::daemon::{ALERTMANAGER, BY_HAND, Daemon};
 use super::hosts::Host;
 use super::plan::{File, Reader};
 use super::record::{self, Record};
-use super::system::{self, Unit};
 use super::targets::Targets;
 use super::test_alert::{self, Test};
 use super::{alertmanager, grafana, prometheus, report, router, show};
@@ -22,6 +21,7 @@ use crate::targets::setup::Setup;
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::setup::{questions, service};
+use crate::verbs::system::{self, Unit};
 use crate::verbs::{check, local};
 
 /// What a run knows.

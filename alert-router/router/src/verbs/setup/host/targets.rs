@@ -11,10 +11,10 @@ use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
 use super::hosts::{self, Host};
 use super::network;
 use super::plan::{File, Kind, Reader};
-use super::system::hostname;
 use crate::terminal::print;
 use crate::verbs::setup::disk;
 use crate::verbs::setup::yaml::{self, quoted};
+use crate::verbs::system::hostname;
 
 const HEADER: &str =
     "# Targets of Prometheus. `gjallarhorn-router setup` writes this file again, and keeps the labels that you add.\n";

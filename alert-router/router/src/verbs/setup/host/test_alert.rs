@@ -11,13 +11,13 @@ use serde_json::Value;
 use super::cluster::Other;
 use super::daemon::Daemon;
 use super::plan::{File, Kind, Reader};
-use super::system::{hostname, until};
 use crate::alerts::{FOLDER, LABEL};
 use crate::config::Config;
 use crate::ledger::history::{Episode, episodes};
 use crate::terminal::print;
 use crate::verbs::setup::disk::{self, Rights};
 use crate::verbs::setup::yaml::quoted;
+use crate::verbs::system::{hostname, until};
 
 /// The name of the alert.
 pub(super) const NAME: &str = "GjallarhornTest";
