@@ -12,10 +12,11 @@ tool ruff format --check
 tool ruff check --show-files | grep '\.py$' | grep -vE '/(test_[^/]*|[^/]*_test|conftest)\.py$' |
   xargs -d '\n' tests/rig/peers/conda.sh mypy --strict --follow-imports silent --python-version 3.10 --cache-dir target/mypy
 tool actionlint .github/workflows/*.yml
-mapfile -t shells < <(git ls-files | while read -r file; do
+git ls-files | while read -r file; do
   if [ -f "$file" ] && head -n1 "$file" | grep -qE '^#!.*(bash|sh)$|^# shellcheck shell='; then echo "$file"; fi
-done)
-shellcheck -x -P "$root" "${shells[@]}"
+done | xargs -d '\n' shellcheck -x -P "$root"
+# In these scripts, `set -e` is what makes a check fail. It has no effect in a function that is called in a condition.
+shellcheck -x -P "$root" --enable=check-set-e-suppressed deploy/*/*.sh
 for unit in deploy/systemd/*.service; do
   systemd-analyze security --offline=true --threshold=20 "$unit" >/dev/null 2>&1 || fail "$unit: exposure above 2.0"
 done

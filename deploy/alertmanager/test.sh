@@ -10,7 +10,7 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/alertmanager.XXXXXX")
 
 amtool() { tests/rig/peers/peer.sh amtool "$@"; }
 
-cases() { grep -v '^#' rules/tests/inhibitions.txt; }
+cases=$(grep -v '^#' rules/tests/inhibitions.txt)
 
 routes() {
   amtool check-config "$config" >/dev/null
@@ -21,7 +21,7 @@ routes() {
 }
 
 goes_to() { # RECEIVERS LABEL=VALUE...
-  amtool config routes test --config.file="$config" --verify.receivers="$1" "${@:2}" >/dev/null 2>"$work/route" ||
+  tests/rig/peers/peer.sh amtool config routes test --config.file="$config" --verify.receivers="$1" "${@:2}" >/dev/null 2>"$work/route" ||
     fail "${*:2} does not go to $1: $(cat "$work/route")"
 }
 
@@ -46,7 +46,7 @@ one_line() { sort | tr '\n' ' '; echo; }
 
 expected() {
   local host hidden alert
-  cases | while IFS='|' read -r host _ hidden; do
+  while IFS='|' read -r host _ hidden; do
     for alert in $hidden; do
       {
         echo "alertname=${alert%%,*}"
@@ -54,7 +54,7 @@ expected() {
         words "$alert" | tr ' ' '\n'
       } | grep . | one_line
     done
-  done | sort
+  done <<<"$cases" | sort
 }
 
 answers() { amtool --alertmanager.url="$url" alert query >/dev/null 2>&1; }
@@ -64,7 +64,8 @@ until_true() { # COMMAND...: within ten seconds
   until "$@"; do [ $SECONDS -lt $until ] || return 1; sleep 0.1; done
 }
 
-as_expected() { explained >"$work/seen"; cmp -s "$work/expected" "$work/seen"; }
+# shellcheck disable=SC2310 # `explained` is one pipeline
+as_expected() { explained >"$work/seen" && cmp -s "$work/expected" "$work/seen"; }
 
 routes
 echo token >"$work/token"
@@ -73,12 +74,15 @@ tests/rig/peers/peer.sh alertmanager --config.file="$work/alertmanager.yml" --st
   --web.listen-address=127.0.0.1:$port --cluster.listen-address= >"$work/log" 2>&1 &
 alertmanager=$!
 trap 'kill $alertmanager 2>/dev/null; wait $alertmanager 2>/dev/null; rm -rf "$work"' EXIT
+# shellcheck disable=SC2310 # it checks its command
 until_true answers || fail "Alertmanager does not answer: $(tail -n 3 "$work/log")"
 
 while IFS='|' read -r host told hidden; do
   # shellcheck disable=SC2086
   fire "${host// /}" $told $hidden
-done < <(cases)
+done <<<"$cases"
 expected >"$work/expected"
-until_true as_expected || { diff "$work/expected" "$work/seen" >&2; fail "inhibitions: < expected, > seen"; }
-echo "alertmanager: $(wc -l <"$work/expected") alerts explained by others, $(cases | wc -l) hosts, routes as written"
+# shellcheck disable=SC2310 # it checks its command
+until_true as_expected || fail "inhibitions: < expected, > seen
+$(diff "$work/expected" "$work/seen")"
+echo "alertmanager: $(wc -l <"$work/expected") alerts explained by others, $(wc -l <<<"$cases") hosts, routes as written"

@@ -44,4 +44,5 @@ standby=$(grep -o 'http://.*-standby.*:19193' "$work/two/alertmanager.yml")
 [[ $two == *"url: $standby"* ]] || fail "with two routers, Alertmanager does not send to the standby"
 
 rm -r "$work/charts/gjallarhorn/files/rules"
-! "$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" >/dev/null 2>&1 || fail "the chart can be installed without alert rules"
+! refusal=$("$tools/helm" template gjallarhorn "$work/charts/gjallarhorn" 2>&1) || fail "the chart can be installed without alert rules"
+[[ $refusal == *'has no alert rules'* ]] || fail "the chart without alert rules is refused for another reason: $refusal"

@@ -11,66 +11,111 @@ trap 'rm -rf "$work"' EXIT
 
 helm() { "$tools/helm" "$@" 2> >(grep -v 'found symbolic link' >&2); }
 
-# Writes the configuration of a component to a file. The secrets that it names are empty files in the temporary folder.
-configuration() { # MANIFESTS COMPONENT KEY
-  "$tools/python/bin/python" - "$@" "$work" <<'PYTHON'
+# Writes each configuration file of the programs to FOLDER/CONFIGMAP/. The secrets that they name are made in the temporary folder.
+configurations() { # MANIFESTS FOLDER
+  "$tools/python/bin/python" - "$@" <<'PYTHON'
 import re, sys, yaml
 from pathlib import Path
-manifests, component, key, work = sys.argv[1:]
-maps = (one for one in yaml.safe_load_all(Path(manifests).read_text()) if one and one["kind"] == "ConfigMap")
-text = next((one["data"][key] for one in maps if one["metadata"]["name"].endswith(component) and key in one["data"]), "")
-text = text.replace("/etc/gjallarhorn/secrets", f"{work}/secrets")
-for secret in re.findall(rf"{work}/secrets/\S+", text):
-    Path(secret).parent.mkdir(parents=True, exist_ok=True)
-    Path(secret).write_text("https://discord.com/api/webhooks/1/secret")
-    Path(secret).chmod(0o600)
-Path(work, key).write_text(text)
+manifests, folder = sys.argv[1:]
+maps = [one for one in yaml.load_all(Path(manifests).read_text(), yaml.CSafeLoader) if one and one["kind"] == "ConfigMap"]
+files = [(one, key) for one in maps for key in ["exporter.yaml", "router.yaml"] if key in one["data"]]
+if not files:
+    sys.exit("no ConfigMap has a configuration file")
+for one, key in files:
+    text = one["data"][key].replace("/etc/gjallarhorn/secrets", f"{folder}/secrets")
+    for secret in re.findall(rf"{folder}/secrets/\S+", text):
+        Path(secret).parent.mkdir(parents=True, exist_ok=True)
+        Path(secret).write_text("https://discord.com/api/webhooks/1/secret")
+        Path(secret).chmod(0o600)
+    Path(folder, one["metadata"]["name"]).mkdir()
+    Path(folder, one["metadata"]["name"], key).write_text(text)
 PYTHON
 }
 
+check_exporter() { # FILE
+  # The exit code is 1 if a role finds nothing on this machine, so the verdict about the file is read.
+  NODE_NAME=odin target/debug/gjallarhorn-exporter check --config "$1" --state-dir "$work" --root "$work" >"$work/out" 2>&1 || [ $? = 1 ] ||
+    { cat "$work/out" >&2; fail "the exporter refuses $1"; }
+  grep -qxF "configuration: $1 is good" "$work/out" || { cat "$work/out" >&2; fail "the exporter does not call $1 good"; }
+}
+
 check() { # VALUES
-  local manifests=$work/manifests.yaml component
+  local manifests=$work/manifests.yaml folder file
   helm lint --quiet --strict --values "$1" "$chart"
   helm template gjallarhorn "$chart" --namespace gjallarhorn --values "$1" >"$manifests"
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35 <"$manifests"
   deploy/helm/validate-addon.sh <"$manifests"
-  for component in exporter quorum backup; do
-    configuration "$manifests" "$component" exporter.yaml
-    NODE_NAME=odin target/debug/gjallarhorn-exporter check --config "$work/exporter.yaml" --state-dir "$work" --root "$work" >"$work/out" 2>&1 ||
-      [ $? = 1 ] || { cat "$work/out"; return 1; }
+  folder=$(mktemp -d -p "$work")
+  configurations "$manifests" "$folder"
+  for file in "$folder"/gjallarhorn*/*.yaml; do
+    case $file in
+      */exporter.yaml) check_exporter "$file" ;;
+      *) target/debug/gjallarhorn-router check --offline --config "$file" --state-dir "$work" --allow-unauthenticated ;;
+    esac
   done
-  for component in router router-standby; do
-    configuration "$manifests" "$component" router.yaml
-    target/debug/gjallarhorn-router check --offline --config "$work/router.yaml" --state-dir "$work" --allow-unauthenticated
-  done
+}
+
+# Puts the manifests into `out`. Inside a comparison, a failure of Helm would look like a text that lacks something.
+render() { out=$(helm template "$chart" "$@"); } # HELM ARGUMENTS...
+router() { render --show-only templates/router.yaml "$@"; }
+has() { [[ $out == *"$1"* ]] || fail "$2"; } # TEXT COMPLAINT
+lacks() { [[ $out != *"$1"* ]] || fail "$2"; } # TEXT COMPLAINT
+
+refused() { # REASON HELM ARGUMENTS...: Helm fails, and for this reason
+  ! out=$("$tools/helm" template "$chart" "${@:2}" 2>&1) || fail "the chart accepts ${*:2}"
+  has "$1" "the chart refuses ${*:2}, but not with \"$1\": $out"
 }
 
 for values in "$chart"/ci/*.yaml; do
   say "== $values"
-  check "$values" || fail "$values: failed"
+  check "$values"
 done
-! helm template "$chart" --set exporter.privilegd=true >/dev/null 2>&1 || fail "a misspelt value is accepted"
-! helm template "$chart" --set router.nodePort=30193 >/dev/null 2>&1 || fail "the router is opened to the network without a token"
-rules=$(helm template "$chart" --set 'monitoring.rules.disabled={PiThrottled}' --set monitoring.dashboards.enabled=false)
-[[ $rules != *PiThrottled* && $rules == *'alert: PiTooHot'* ]] || fail "a disabled alert leaves a rule behind, or takes others with it"
-router() { helm template "$chart" --show-only templates/router.yaml "$@"; }
-[[ $(router) == *'login: true'* ]] || fail "everybody who reaches the router can mute alerts"
-[[ $(router --set router.login=false) == *'login: false'* ]] || fail "the login cannot be turned off"
-[[ $(router --set router.login=null; router --set image.tag=0.1.0) != *login:* ]] || fail "values or an image of 0.1.0 get a login"
-[[ $(router) == "$(router)" ]] || fail "each render differs, so GitOps would restart the router"
-[[ $(router) == *'expect_rules: true'* ]] || fail "a Prometheus that does not select the rules is not reported"
-[[ $(router --set monitoring.enabled=false) != *expect_rules* ]] || fail "rules are expected that the chart does not install"
-[[ $(router; router --set router.standby=null) != *standby* ]] || fail "one router is not the default"
-two=$(router --set router.standby.enabled=true --set router.config.external_url=http://pi.lan)
-[[ $two == *'role: primary'*'role: standby'*podAntiAffinity* && $two != *pi.lan*pi.lan* ]] ||
+refused 'privilegd is not allowed' --set exporter.privilegd=true
+refused 'needs router.tokenSecret' --set router.nodePort=30193
+
+render --set 'monitoring.rules.disabled={PiThrottled}' --set monitoring.dashboards.enabled=false
+lacks PiThrottled "a disabled alert leaves a rule behind"
+has 'alert: PiTooHot' "a disabled alert takes others with it"
+
+router
+has 'login: true' "everybody who reaches the router can mute alerts"
+has 'expect_rules: true' "a Prometheus that does not select the rules is not reported"
+lacks standby "one router is not the default"
+first=$out
+router
+[ "$out" = "$first" ] || fail "each render differs, so GitOps would restart the router"
+router --set router.login=false
+has 'login: false' "the login cannot be turned off"
+router --set router.login=null
+lacks login: "the values of 0.1.0 get a login"
+router --set image.tag=0.1.0
+lacks login: "an image of 0.1.0 gets a login"
+router --set monitoring.enabled=false
+lacks expect_rules "rules are expected that the chart does not install"
+router --set router.standby=null
+lacks standby "the values of 0.1.0 get a standby"
+router --set router.standby.enabled=true --set router.config.external_url=http://pi.lan
+[[ $out == *'role: primary'*'role: standby'*podAntiAffinity* && $out != *pi.lan*pi.lan* ]] ||
   fail "the standby is not on another node, or has the links of the primary"
-quorum=$(helm template "$chart" --show-only templates/quorum.yaml)
-[[ $quorum == *'/host/snap, readOnly: true, mountPropagation: HostToContainer'* ]] || fail "the pod does not see a refreshed snap"
-[[ $quorum == *'name: hidden, mountPath: /host/var/snap/microk8s/common,'* ]] || fail "the pod sees the volumes of other pods"
-images=$(helm template "$chart" | grep ' image: '; helm template "$chart" --set image.registry=ghcr.io/gjallarhorn | grep ' image: ')
-! grep -v ' image: localhost/' <<<"$images" || fail "an image is pulled from a registry that nobody named"
-[[ $(helm template "$chart" --set router.config.external_url=http://pi.lan) == *'"http://pi.lan/runbooks/'* ]] ||
-  fail "no dashboard links to the router's runbooks"
-mention() { helm template "$chart" --values - <<<"router: {config: {discord: {phone: {mentions: {critical: {roles: [$1]}}}}}}"; }
-[[ $(mention '"1234567890123456789"') == *1234567890123456789* ]] || fail "an id of Discord is changed"
-! mention 1234567890123456789 >/dev/null 2>&1 || fail "an id of Discord that Helm has rounded is accepted"
+
+render --show-only templates/quorum.yaml
+has '/host/snap, readOnly: true, mountPropagation: HostToContainer' "the pod does not see a refreshed snap"
+has 'name: hidden, mountPath: /host/var/snap/microk8s/common,' "the pod sees the volumes of other pods"
+
+local_images() { # HELM ARGUMENTS...
+  render "$@"
+  out=$(grep ' image: ' <<<"$out") || fail "the chart has no image"
+  ! grep -v ' image: localhost/' <<<"$out" || fail "an image is pulled from a registry that nobody named"
+}
+local_images
+local_images --set image.registry=ghcr.io/gjallarhorn
+
+render --set router.config.external_url=http://pi.lan
+has '"http://pi.lan/runbooks/' "no dashboard links to the router's runbooks"
+
+mention() { echo "router: {config: {discord: {phone: {mentions: {critical: {roles: [$1]}}}}}}" >"$work/mention.yaml"; }
+mention '"1234567890123456789"'
+render --values "$work/mention.yaml"
+has 1234567890123456789 "an id of Discord is changed"
+mention 1234567890123456789
+refused 'put each id in quotes' --values "$work/mention.yaml"

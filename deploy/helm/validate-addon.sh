@@ -3,8 +3,4 @@
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../../scripts/lib.sh"
 tools=$(tests/rig/peers/manifests.sh)
-if [ -d "$tools/addon" ]; then
-  "$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32
-else
-  say "NOT CHECKED: the definitions of MicroK8s' addon, because the folder in GJALLARHORN_CRDS had no addon/ when $tools was made"
-fi
+"$tools/python/bin/python" deploy/helm/validate.py "$tools/addon" 1.32

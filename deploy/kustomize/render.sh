@@ -34,13 +34,17 @@ render_house() { # FOLDER: the rules for other exporters
 
 # The component `web` must change the same as the value `web.secret` of the chart.
 check_web() {
+  local resources base component
   render "$work/web" --set web.secret=web
   mkdir "$work/component"
-  (cd "$work/web" && printf 'namespace: gjallarhorn\nresources: [%s]\n' "$(printf '%s, ' ./*/manifests.yaml)" >kustomization.yaml)
-  printf 'resources: [%s]\ncomponents: [%s]\n' "$(realpath --relative-to "$work/component" "$here/microk8s")" \
-    "$(realpath --relative-to "$work/component" "$here/web")" >"$work/component/kustomization.yaml"
-  diff -u <("$tools/kubectl" kustomize "$work/web") <("$tools/kubectl" kustomize "$work/component") -I checksum/config ||
-    fail "$here/web differs from the Helm chart with web.secret"
+  resources=$(cd "$work/web" && printf '%s, ' ./*/manifests.yaml)
+  printf 'namespace: gjallarhorn\nresources: [%s]\n' "$resources" >"$work/web/kustomization.yaml"
+  base=$(realpath --relative-to "$work/component" "$here/microk8s")
+  component=$(realpath --relative-to "$work/component" "$here/web")
+  printf 'resources: [%s]\ncomponents: [%s]\n' "$base" "$component" >"$work/component/kustomization.yaml"
+  "$tools/kubectl" kustomize "$work/web" >"$work/web.yaml"
+  "$tools/kubectl" kustomize "$work/component" >"$work/component.yaml"
+  diff -u "$work/web.yaml" "$work/component.yaml" -I checksum/config || fail "$here/web differs from the Helm chart with web.secret"
 }
 
 if [ "${1:-}" != --check ]; then
@@ -62,5 +66,5 @@ for overlay in microk8s microk8s-addon without-operator pis house; do
   "$tools/python/bin/python" deploy/helm/validate.py "$tools/crds" 1.31 1.32 1.33 1.34 1.35 <"$work/manifests.yaml"
   deploy/helm/validate-addon.sh <"$work/manifests.yaml"
 done
-[ "$("$tools/kubectl" kustomize "$here/microk8s-addon" | grep '^    release: ' | sort -u)" = '    release: kube-prom-stack' ] ||
-  fail "the addon of MicroK8s does not select all of $here/microk8s-addon"
+releases=$("$tools/kubectl" kustomize "$here/microk8s-addon" | sed -n 's/^    release: //p' | sort -u)
+[ "$releases" = kube-prom-stack ] || fail "the addon of MicroK8s does not select all of $here/microk8s-addon"

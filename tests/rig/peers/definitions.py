@@ -6,7 +6,7 @@
 FOLDER/crds gets the kinds that deploy/ uses, made from the JSON schemas of the CRDs catalog (MIT). FOLDER/backups gets those of
 Velero and of CSI snapshots (Apache-2.0), FOLDER/addon those of the addon `observability` of MicroK8s 1.32, which is
 kube-prometheus-stack 45.5.0 (Apache-2.0). They are downloaded, unless GJALLARHORN_CRDS names a folder with a copy in schemas/,
-velero/, snapshots/ and addon/. From a copy without addon/ that folder is not made, and the checks that need it say so.
+velero/, snapshots/ and addon/.
 """
 
 import json
@@ -84,9 +84,6 @@ def main(folder: Path) -> None:
     for plural in ["volumesnapshotclasses", "volumesnapshotcontents", "volumesnapshots"]:
         name = f"snapshot.storage.k8s.io_{plural}.yaml"
         (backups / name).write_bytes(fetch(SNAPSHOTS, "snapshots", name))
-    copy = os.environ.get("GJALLARHORN_CRDS")
-    if copy and not Path(copy, "addon").is_dir():
-        return
     (folder / "addon").mkdir(exist_ok=True)
     for name in ["crd-podmonitors.yaml", "crd-prometheuses.yaml", "crd-prometheusrules.yaml"]:
         (folder / "addon" / name).write_bytes(fetch(ADDON, "addon", name))
