@@ -40,7 +40,7 @@ fuzz() { # TARGET
   local corpus=$GJALLARHORN_CACHE/fuzz/$1 kept=.state/fuzz/$1 start=.state/fuzz/$1.seeds file count=0 log=.state/fuzz/$1.log
   rm -rf "$start"
   mkdir -p "$corpus" "$kept" "$start"
-  while read -r file; do cp "$file" "$start/$((count += 1))"; done < <(seeds "$1")
+  seeds "$1" | while read -r file; do cp "$file" "$start/$((count += 1))"; done
   if "$programs/$1" "$corpus" "$start" -max_total_time="$seconds" -timeout=5 -rss_limit_mb=1024 -max_len=65536 \
     -artifact_prefix="$kept/" -print_final_stats=1 >"$log" 2>&1; then
     say "$1: $(sed -n 's/^stat::number_of_executed_units: *//p' "$log") inputs, no failure"

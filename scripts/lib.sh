@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # lib.sh: common functions and variables of the scripts. Sourced by them.
 set -euo pipefail
+# Without this, a function in $(…) goes on after a command has failed.
+shopt -s inherit_errexit
 export PATH=$PATH:$HOME/.cargo/bin:/usr/sbin:/sbin
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 cd "$root"

@@ -59,9 +59,9 @@ needs() {
 missing() { # GROUP...: packages that are not installed
   local group sign package
   for group; do
-    while read -r sign package; do
+    needs "$group" | while read -r sign package; do
       if [ ! -e "$sign" ] && ! command -v "$sign" >/dev/null; then echo "$package"; fi
-    done < <(needs "$group")
+    done
   done
 }
 
@@ -120,8 +120,9 @@ for group; do
   esac
 done
 rust
-mapfile -t packages < <(missing "$@" | sort -u)
-[ ${#packages[@]} -eq 0 ] || install "${packages[@]}"
+packages=$(missing "$@" | sort -u)
+# shellcheck disable=SC2086 # one word for each package
+[ -z "$packages" ] || install $packages
 for group; do
   case $group in
     peers) lists ;;

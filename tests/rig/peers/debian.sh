@@ -41,8 +41,8 @@ if [ ! -d "$target" ]; then
     use_sid
   else
     # with the libraries (postfix) and the scripts of its pages (Prometheus) that this machine lacks
-    mapfile -t -O 1 wanted < <(apt-get install --simulate --no-install-recommends "$package" 2>/dev/null |
-      sed -n 's/^Inst \(lib[^ ]*\) .*/\1/p')
+    apt-get install --simulate --no-install-recommends "$package" >"$work/plan" || fail 69 "cannot find what $package needs; run: apt-get update"
+    mapfile -t -O 1 wanted < <(sed -n 's/^Inst \(lib[^ ]*\) .*/\1/p' "$work/plan")
   fi
   mkdir "$work/root"
   (cd "$work" && "${apt[@]}" download "${wanted[@]}" >&2) ||

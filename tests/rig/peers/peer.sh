@@ -16,9 +16,9 @@ suite=() promtool=prometheus
 [ "${GJALLARHORN_PEERS:-debian}" != newest ] || { suite=(sid) promtool=promtool; }
 unpacked() { "$here/debian.sh" "$1" "${suite[@]}"; }
 case $program in
-  prometheus) serve "$(unpacked prometheus)" prometheus "$@" ;;
+  prometheus) root=$(unpacked prometheus); serve "$root" prometheus "$@" ;;
   promtool) root=$(unpacked $promtool); GOGC=${GOGC:-800} exec "$root/usr/bin/promtool" "$@" ;;
-  alertmanager) serve "$(unpacked prometheus-alertmanager)" prometheus-alertmanager "$@" ;;
+  alertmanager) root=$(unpacked prometheus-alertmanager); serve "$root" prometheus-alertmanager "$@" ;;
   amtool) root=$(unpacked prometheus-alertmanager); exec "$root/usr/bin/amtool" "$@" ;;
   node_exporter) root=$(unpacked prometheus-node-exporter); exec "$root/usr/bin/prometheus-node-exporter" "$@" ;;
   *) echo "peer.sh: no recipe for $program" >&2; exit 64 ;;

@@ -10,9 +10,10 @@ suite=$1
 shift
 lines=("$@")
 if [ ${#lines[@]} -eq 0 ]; then
-  mapfile -t lines < <("$here/guest/recordings")
+  all=$("$here/guest/recordings")
   # 2.1 cannot grow a raidz
-  if [ "$suite" = bookworm ]; then mapfile -t lines < <(printf '%s\n' "${lines[@]}" | grep -vx expansion); fi
+  if [ "$suite" = bookworm ]; then all=$(grep -vx expansion <<<"$all"); fi
+  mapfile -t lines <<<"$all"
 fi
 dir=$(mktemp -d "${TMPDIR:-/tmp}/rig.XXXXXX")
 trap '"$here/rig.sh" stop "$dir"; rm -rf "$dir"' EXIT

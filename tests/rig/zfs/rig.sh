@@ -177,8 +177,8 @@ put() { # DIR FILE PATH
 # 0010 is the code segment of the kernel. The report of a hung task has only the RIP of its program, in segment 0033.
 faults() {
   local pattern='BUG:|Oops|general protection|NULL pointer|PANIC|VERIFY|ASSERT|soft lockup|RIP: 0010|segfault' log
-  log=$("$here/rig.sh" exec "$1" -- dmesg)
-  ! printf '%s\n' "$log" "$(cat "$1/console")" | grep -E "$pattern" | sort -u
+  log=$("$here/rig.sh" exec "$1" -- dmesg && cat "$1/console")
+  ! grep -E "$pattern" <<<"$log" | sort -u
 }
 
 stop() {
@@ -197,7 +197,7 @@ limit=120
 if [ "${1:-}" = --timeout ]; then limit=${2:-} && shift 2; fi
 case $verb in
   start) start "$@" ;;
-  exec) [ $# -ge 3 ] || usage; collect "$limit" "$1" "$(spawn "$@")" ;;
+  exec) [ $# -ge 3 ] || usage; job=$(spawn "$@"); collect "$limit" "$1" "$job" ;;
   spawn) [ $# -ge 3 ] || usage; spawn "$@" ;;
   wait) [ $# -eq 2 ] || usage; collect "$limit" "$@" ;;
   put) [ $# -eq 3 ] || usage; put "$@" ;;
