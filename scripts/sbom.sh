@@ -9,7 +9,7 @@ export PATH=$tool/bin:$PATH
 [ -x "$tool/bin/cargo-cyclonedx" ] || cargo install --debug --locked --root "$tool" cargo-cyclonedx@0.5.10
 mkdir -p dist
 # It writes a file next to the Cargo.toml of each crate in the workspace.
-trap 'find alert-router common exporters fuzz tests -name "*.cdx.json" -delete' EXIT
+trap 'find . \( -path ./dist -o -path ./target -o -path "./.*" \) -prune -o -name "gjallarhorn-*.cdx.json" -exec rm {} +' EXIT
 for package in exporters/exporter alert-router/router; do
   cargo cyclonedx --quiet --format json --spec-version 1.5 --no-build-deps --target x86_64-unknown-linux-musl --manifest-path "$package/Cargo.toml"
   name=$(sed -n 's/^name = "\(.*\)"/\1/p' "$package/Cargo.toml" | head -1)
