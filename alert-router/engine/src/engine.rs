@@ -136,6 +136,12 @@ impl Engine {
         self.state.knows_unknown = false;
     }
 
+    /// Makes the next [`Event::Configured`] take the warnings that fire as named. This is for the replay of the events of releases that
+    /// sent no message about a warning that joined a group.
+    pub fn take_warnings_as_named(&mut self) {
+        self.state.names_warnings = false;
+    }
+
     /// Whether the group of a webhook is known or can be added. If not, refuse the webhook, so that its sender tries again, and apply
     /// [`Event::TableFull`] unless [`Engine::is_full`].
     pub fn has_room(&self, source: &str, webhook: &Webhook) -> bool {

@@ -57,7 +57,7 @@ pub struct NotifiedGroup {
     pub severity: Severity,
     /// The alerts that are sent for the first time.
     pub alerts: Vec<AlertKey>,
-    /// The new alerts of a short message. If it cannot name all of them, the main message that is edited next does.
+    /// The alerts that are new beside those of earlier messages. The first line names them, as far as it has room.
     pub news: Vec<AlertKey>,
     /// The group is unknown.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -81,7 +81,7 @@ pub enum Kind {
     Firing,
     /// The group became more severe: a short message, with sound.
     Escalated,
-    /// A critical alert was added, or fires again: a short message, with sound.
+    /// A warning or critical alert was added, or fires again: a short message, with sound.
     Joined,
     /// It still fires: a short message, with sound.
     Reminder,

@@ -5,7 +5,7 @@ use gjallarhorn_service::failure::chain;
 use tracing::error;
 
 use crate::journal::load::StoredEvent;
-use crate::journal::rows::{self, CONFIGURED, OLD_CONFIGURED};
+use crate::journal::rows::{self, CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED};
 use crate::journal::writer::Note;
 use crate::journal::{Entry, Loss, StoredState};
 
@@ -38,7 +38,9 @@ impl Replay {
         let old = stored
             .events
             .iter()
-            .take_while(|row| may_be_old && ![CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str()))
+            .take_while(|row| {
+                may_be_old && ![CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str())
+            })
             .count();
         let (old, current) = stored.events.split_at(old);
         if !old.is_empty() {
@@ -83,6 +85,9 @@ fn apply(engine: &mut Engine, row: &StoredEvent) -> Option<Vec<Entry>> {
     let rows = rows::apply(engine, row.seq, Timestamp(row.at_ms), &read(row)?);
     if row.kind == OLD_CONFIGURED {
         engine.believe_every_end();
+    }
+    if [EDITING_CONFIGURED, OLD_CONFIGURED].contains(&row.kind.as_str()) {
+        engine.take_warnings_as_named();
     }
     Some(rows)
 }

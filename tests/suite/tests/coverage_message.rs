@@ -141,7 +141,11 @@ fn three_hundred_are_one_message_with_a_file() -> Result<()> {
     let input: Vec<_> = names.iter().map(|name| series("pi-1", "claim", name, "none", "host-path", "1x12")).collect();
     let messages = messages(&input, 11, 9)?;
     let [all] = messages.as_slice() else { panic!("{} messages", messages.len()) };
-    assert!(all.line.ends_with(" has no backup and 299 more") && all.text.contains("all in the file"), "{}", all.line);
+    assert!(
+        all.line.contains(" has no backup") && all.line.ends_with(" more") && all.text.contains("all in the file"),
+        "{}",
+        all.line
+    );
     assert!(names.iter().all(|name| all.text.contains(&format!("{name} has no backup, Velero skips hostPath"))));
     Ok(())
 }

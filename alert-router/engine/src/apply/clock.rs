@@ -179,7 +179,8 @@ impl Group {
             doubt.into_iter().for_each(|doubt| shift(&mut doubt.noticed_at));
         }
         for delivery in self.delivery_states.values_mut() {
-            delivery.sent_at.iter_mut().chain(&mut delivery.data_sent_at).for_each(shift);
+            let times = [&mut delivery.sent_at, &mut delivery.aside_sent_at, &mut delivery.data_sent_at];
+            times.into_iter().flatten().for_each(shift);
             shift(&mut delivery.failures.not_before);
             delivery.failures.last_failed_at.iter_mut().for_each(shift);
             if let Some(message) = &mut delivery.main_message {

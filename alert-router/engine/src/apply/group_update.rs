@@ -32,6 +32,7 @@ impl GroupUpdate<'_, '_> {
         let mut changes = Changes { opened: self.open_if_firing(group, alerts, is_finished), ..Changes::default() };
         self.merge(group, alerts, &mut changes);
         let doubts = self.record_readings(group);
+        group.link_successors(self.context.at);
         // Only now, because `merge` needs the time of the end to recognise late copies.
         group.closed_at = group.closed_at.filter(|_| !group.open);
         group.alerts.shrink_to_fit();

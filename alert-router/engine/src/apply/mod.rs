@@ -2,7 +2,7 @@
 //!
 //! [`apply`] hands each kind of event to its file. The other files help them: `group_update` applies a webhook to its group,
 //! `merge` merges one of its alerts,
-//! `changes` collects what a webhook changed, `inhibit` decides which alerts another one explains, `own_alerts` makes the router's own
+//! `successor` finds the alert that a new one replaces, `changes` collects what a webhook changed, `inhibit` decides which alerts another one explains, `own_alerts` makes the router's own
 //! alerts, `reminder` decides about reminders, and `table` keeps the index of the groups. `evidence` reads a webhook for what it proves,
 //! `unknown` decides about alerts without fresh data, and `doubt` records both.
 
@@ -21,6 +21,7 @@ mod outcome;
 mod own_alerts;
 mod partner;
 mod reminder;
+mod successor;
 mod table;
 mod unknown;
 mod webhook;
@@ -92,6 +93,7 @@ impl State {
     pub(crate) fn configured(&mut self, context: &mut Context<'_>, targets: &[TargetName], senders: &[String]) {
         let (at, policy) = (context.at, context.policy);
         (self.started_at, self.knows_unknown) = (at, true);
+        self.begin_to_name_warnings();
         for target in targets {
             let target_state = self.target_states.entry(target.clone()).or_insert_with(|| {
                 context.log.record(DecisionKind::TargetResumed, "new in the configuration").target(target).alerts([]);

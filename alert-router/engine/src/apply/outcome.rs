@@ -293,7 +293,11 @@ impl Group {
         }
         // An alert that fires again needs another message about its end.
         delivery.end_sent &= !(open && notification.announces());
-        delivery.sent_at = Some(at);
+        if open && notification.announces() && notification.severity < notified.severity {
+            delivery.aside_sent_at = Some(at);
+        } else {
+            delivery.sent_at = Some(at);
+        }
         delivery.given_up &= notification.is_edit();
         if !notification.is_edit() {
             delivery.announced_revision = delivery.announced_revision.max(notified.revision);

@@ -183,7 +183,7 @@ pub(crate) fn host(labels: &PackedLabels) -> Option<String> {
 }
 
 /// The host's name, or its address if there is no name. The address of a pod is not one of a host.
-fn node(labels: &PackedLabels) -> Option<String> {
+pub(super) fn node(labels: &PackedLabels) -> Option<String> {
     if let Some(name) = HOST_LABELS.iter().find_map(|label| value(labels, label)) {
         return Some(without_port(&name).to_owned());
     }
@@ -256,7 +256,7 @@ fn without_port(address: &str) -> &str {
 }
 
 /// Whether this is an IP address and not a name.
-fn is_address(instance: &str) -> bool {
+pub(super) fn is_address(instance: &str) -> bool {
     without_port(instance).parse::<std::net::IpAddr>().is_ok()
 }
 

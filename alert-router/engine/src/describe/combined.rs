@@ -4,15 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::affected_object::{AffectedObject, host, is_specific};
-use super::summary::{first_clause, full_text, split_place, summary_has_place};
+use super::summary::{first_clause, full_text, place_and_clause, split_place, summary_has_place};
 use super::third_party::ThirdParty;
 use crate::state::TrackedAlert;
 use crate::text::{clean, cut, units};
 
-/// How many names are listed in brackets.
-const MAX_NAMES: usize = 2;
-/// The same for alerts of other rule sets, if there is room.
+/// How many alerts are named after the first, if there is room.
 const MAX_OTHERS: usize = 3;
+/// The text of the first alert is not cut to less than this for the names of others, in UTF-16 units.
+const MIN_FIRST: usize = 32;
 /// The longest name in brackets, in UTF-16 units.
 const MAX_NAME: usize = 24;
 /// Labels of our own rules that name an object, the most specific first.
@@ -21,7 +21,7 @@ const OBJECT_LABELS: [&str; 5] = ["pool", "disk", "vdev", "target", "source"];
 /// Describes several alerts in `room` UTF-16 units. The first one is the most severe.
 pub(super) fn text(alerts: &[&TrackedAlert], room: usize) -> String {
     if alerts.iter().all(|alert| summary_has_place(alert)) {
-        return same_clause(alerts).unwrap_or_else(|| first_and_count(alerts));
+        return same_clause(alerts, room).unwrap_or_else(|| first_and_others(alerts, room));
     }
     first_and_names(alerts, room)
 }
@@ -99,7 +99,7 @@ fn noun_for(noun: &str, count: usize) -> String {
 }
 
 /// One clause for alerts whose first clauses differ only in the value of one label: `{n} {label}s … (values)`.
-fn same_clause(alerts: &[&TrackedAlert]) -> Option<String> {
+fn same_clause(alerts: &[&TrackedAlert], room: usize) -> Option<String> {
     let texts: Vec<String> = alerts.iter().map(|alert| full_text(alert)).collect();
     let clauses = texts.iter().map(|text| split_place(text)).map(|(place, rest)| (place, first_clause(rest)));
     let clauses: Vec<(&str, &str)> = clauses.collect();
@@ -108,7 +108,7 @@ fn same_clause(alerts: &[&TrackedAlert]) -> Option<String> {
     let values: Vec<String> = alerts.iter().map(|alert| label_value(alert, &label)).collect();
     if host(&alerts[0].labels).is_some_and(|host| host == values[0]) {
         let same = clauses.iter().all(|(_, clause)| *clause == first);
-        return same.then(|| format!("{first} on {} hosts {}", alerts.len(), in_brackets(&values)));
+        return same.then(|| with_names(&format!("{first} on {} hosts", alerts.len()), &values, room));
     }
     const PLACEHOLDER: &str = "\u{1}";
     let without_value = |clause: &str, value: &str| clause.replacen(&format!("{label} {value}"), PLACEHOLDER, 1);
@@ -119,15 +119,45 @@ fn same_clause(alerts: &[&TrackedAlert]) -> Option<String> {
         .all(|((place, clause), value)| *place == first_place && without_value(clause, value) == template);
     (same && template.contains(PLACEHOLDER)).then(|| {
         let clause = template.replacen(PLACEHOLDER, &format!("{} {}", alerts.len(), plural(&label)), 1);
-        format!("{first_place}: {clause} {}", in_brackets(&values))
+        with_names(&format!("{first_place}: {clause}"), &values, room)
     })
 }
 
-/// For alerts that have nothing in common: the first one, and how many more there are.
-fn first_and_count(alerts: &[&TrackedAlert]) -> String {
-    let text = full_text(alerts[0]);
-    let (place, rest) = split_place(&text);
-    format!("{place}: {} and {} more", first_clause(rest), alerts.len() - 1)
+/// For other alerts of our convention: `home/wiki: has been down for 15 min, also home/photos`. Those without room are counted.
+fn first_and_others(alerts: &[&TrackedAlert], room: usize) -> String {
+    let (first, others) = (place_and_clause(&full_text(alerts[0])), alerts.len() - 1);
+    let names = alerts[1..].iter().take(MAX_OTHERS).map(|other| names_beside(other, alerts[0]));
+    let (long, short): (Vec<String>, Vec<String>) = names.unzip();
+    let ending = |names: &[String]| match others - names.len() {
+        0 => format!(", also {}", names.join(", ")),
+        more => format!(", also {} and {more} more", names.join(", ")),
+    };
+    if units(&first) + units(&ending(&long)) <= room {
+        return first + &ending(&long);
+    }
+    // The first text is cut only if that makes room for all names.
+    let least = |shown: usize| if shown == others { units(&first).min(MIN_FIRST) } else { units(&first) };
+    let shown = (1..=short.len()).rev().find(|shown| least(*shown) + units(&ending(&short[..*shown])) <= room);
+    let ending = shown.map_or_else(|| format!(" and {others} more"), |shown| ending(&short[..shown]));
+    cut(&first, room.saturating_sub(units(&ending))) + &ending
+}
+
+/// A long and a short name for an alert in a line that begins with `first`. Both leave out what the two have in common.
+fn names_beside(alert: &TrackedAlert, first: &TrackedAlert) -> (String, String) {
+    let [text, first_text] = [alert, first].map(full_text);
+    let [(place, clause), (first_place, clause_of_first)] =
+        [&text, &first_text].map(|text| split_place(text)).map(|(place, rest)| (place, first_clause(rest)));
+    let short = match naming_label(&[alert, first]) {
+        _ if place != first_place => place.to_owned(),
+        Some(label) => label_value(alert, &label),
+        None => cut(clause, MAX_NAME),
+    };
+    let long = match (place == first_place, clause == clause_of_first) {
+        (_, true) => short.clone(),
+        (true, false) => clause.to_owned(),
+        (false, false) => format!("{place}: {clause}"),
+    };
+    (long, short)
 }
 
 /// A label that has another value in each alert, so that it can name them. Labels of objects are preferred to those of hosts.
@@ -153,12 +183,16 @@ fn label_value(alert: &TrackedAlert, label: &str) -> String {
     }
 }
 
-fn in_brackets(values: &[String]) -> String {
-    let names = values.iter().take(MAX_NAMES).cloned().collect::<Vec<_>>().join(", ");
-    match values.len().saturating_sub(MAX_NAMES) {
-        0 => format!("({names})"),
-        more => format!("({names} +{more})"),
-    }
+/// A clause and, in brackets, as many names as there is room for. The clause is cut for the first two.
+fn with_names(clause: &str, names: &[String], room: usize) -> String {
+    let in_brackets = |shown: usize| match names.len() - shown {
+        0 => format!(" ({})", names.join(", ")),
+        more => format!(" ({} +{more})", names[..shown].join(", ")),
+    };
+    let mut endings = (2..=names.len().min(MAX_OTHERS + 1)).rev().map(in_brackets);
+    let ending = endings.find(|ending| units(clause) + units(ending) <= room);
+    let ending = ending.unwrap_or_else(|| in_brackets(names.len().min(2)));
+    cut(clause, room.saturating_sub(units(&ending)).max(MIN_FIRST)) + &ending
 }
 
 fn plural(noun: &str) -> String {

@@ -11,6 +11,7 @@ pub(crate) mod causes;
 mod combined;
 mod ending;
 mod summary;
+mod thing;
 mod third_party;
 mod tidy;
 
@@ -22,6 +23,7 @@ pub(crate) use combined::distinct_lines;
 pub(crate) use summary::{
     action, description, full_text, resolved_text, short_text, split_place, summary_has_place, without_advice,
 };
+pub(crate) use thing::thing_id;
 use third_party::ThirdParty;
 
 use crate::names::hash_number;
@@ -49,28 +51,37 @@ pub(crate) fn group_text(group: &Group) -> String {
 
 /// Describes some alerts in one line, the most severe one first.
 pub(crate) fn alerts_text(alerts: Vec<&TrackedAlert>) -> String {
+    text_within(alerts, MAX_TEXT)
+}
+
+/// The same for a line that has only `room` UTF-16 units left for the names of several alerts.
+pub(crate) fn text_within(alerts: Vec<&TrackedAlert>, room: usize) -> String {
     match most_severe_first(alerts).as_slice() {
         [] => "alerts the sender left out".to_owned(),
         [one] => full_text(one),
-        several => combined::text(several, MAX_TEXT),
+        several => combined::text(several, room),
     }
 }
 
 /// The subject of the mails about a group. It contains no numbers that change, so that the mails of an episode form a thread.
 pub(crate) fn subject(group: &Group) -> String {
-    let alerts = most_severe_first(relevant_alerts(group));
-    let subject = match alerts.as_slice() {
+    subject_of(relevant_alerts(group))
+}
+
+/// The subject of a mail about some alerts.
+pub(crate) fn subject_of(alerts: Vec<&TrackedAlert>) -> String {
+    headline(alerts, MAX_SUBJECT)
+}
+
+/// Names some alerts in `room` UTF-16 units, without advice.
+pub(crate) fn headline(alerts: Vec<&TrackedAlert>, room: usize) -> String {
+    let headline = match most_severe_first(alerts).as_slice() {
         [] => alerts_text(Vec::new()),
-        [one] if !summary_has_place(one) => ThirdParty::new(one).headline(),
-        all if all.iter().any(|one| !summary_has_place(one)) => combined::text(all, MAX_SUBJECT),
-        _ => {
-            let text = group_text(group);
-            let (place, rest) = summary::split_place(&text);
-            let clause = summary::first_clause(rest);
-            if place.is_empty() { clause.to_owned() } else { format!("{place}: {clause}") }
-        }
+        [one] if summary_has_place(one) => summary::place_and_clause(&full_text(one)),
+        [one] => ThirdParty::new(one).headline(),
+        several => combined::text(several, room),
     };
-    cut(&subject, MAX_SUBJECT)
+    cut(&headline, room)
 }
 
 /// How many alerts a group has. An alert that fired several times counts once.
@@ -79,7 +90,7 @@ pub(crate) fn alert_count(group: &Group) -> usize {
 }
 
 /// The firing alerts that are as unknown as the group, or all if none fires. Of these the ones that no other alert explains, or all if others explain every one.
-fn relevant_alerts(group: &Group) -> Vec<&TrackedAlert> {
+pub(crate) fn relevant_alerts(group: &Group) -> Vec<&TrackedAlert> {
     let is_unknown = group.unknown_since().is_some();
     let firing: Vec<&TrackedAlert> =
         group.firing().filter(|alert| !group.open || alert.is_unknown() == is_unknown).collect();

@@ -61,6 +61,12 @@ pub(crate) fn split_place(text: &str) -> (&str, &str) {
     }
 }
 
+/// `odin: pool tank DEGRADED`, for a line that begins with a place.
+pub(super) fn place_and_clause(text: &str) -> String {
+    let (place, rest) = split_place(text);
+    format!("{place}: {}", first_clause(rest))
+}
+
 /// The first sentence of a line. What follows is the first thing to do.
 pub(crate) fn without_advice(text: &str) -> &str {
     text.split_once(". ").map_or(text, |(first, _)| first)

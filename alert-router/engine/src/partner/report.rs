@@ -160,16 +160,17 @@ fn delivery(state: &State, policy: &Policy, group: &Group, target: &TargetName) 
         return Some(KnownDelivery { is_done: pending.is_none(), ..KnownDelivery::default() });
     };
     let announces = pending.is_some_and(|kind| kind.is_new_alert() || kind == Kind::Digest(Digest::Infos));
-    // An alert that is not critical joins its group without a message of its own.
+    // An info alert joins its group without a message of its own.
     let is_untold = |alert: &&TrackedAlert| {
-        let needs_message = alert.severity == Severity::Critical || Some(alert.severity) > sent.sent_severity;
+        let is_news = alert.severity > Severity::Info && alert.news_revision() > sent.announced_revision;
+        let needs_message = is_news || Some(alert.severity) > sent.sent_severity;
         alert.fired_revision > sent.announced_revision && (announces || needs_message)
     };
     let untold = group.alerts.iter().filter(is_untold).map(|alert| alert_hash(&alert.key.fingerprint));
     let mut untold: Vec<u64> = untold.collect();
     untold.sort_unstable();
     (!sent.given_up).then(|| KnownDelivery {
-        sent_at: sent.sent_at,
+        sent_at: sent.last_message_at(),
         severity: sent.sent_severity,
         untold,
         is_done: pending.is_none(),

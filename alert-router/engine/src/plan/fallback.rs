@@ -16,7 +16,7 @@ pub(crate) fn pending_or_fallback(
     policy: &Policy,
     target_states: &BTreeMap<TargetName, TargetState>,
 ) -> Option<Pending> {
-    let own = pending(group, target, policy, target_states.get(target)?)?;
+    let mut own = pending(group, target, policy, target_states.get(target)?)?;
     let Some(after) = group.fallbacks.get(target) else { return Some(own) };
     match own.kind {
         Kind::ResolvedLate | Kind::Digest(Digest::Infos) => return None,
@@ -30,6 +30,11 @@ pub(crate) fn pending_or_fallback(
     for other in group.delivery_states.keys().filter(is_regular) {
         let other_state = target_states.get(other)?;
         let waiting = announcement(group, other, policy, other_state)?;
+        // What another target has announced is no news here either.
+        if waiting.kind != Kind::Reminder {
+            own.announced = own.announced.max(waiting.announced);
+            own.severity = own.severity.min(waiting.severity);
+        }
         if unaccepted.as_ref().is_none_or(|unaccepted| unaccepted.since < waiting.since) {
             let reason = other_state.stop_reason.as_ref().or(other_state.failure_reason.as_ref());
             let reason = reason.map_or("not delivered", String::as_str);

@@ -1,13 +1,14 @@
 //! Decides what a target is sent next: selects the most important notification, and makes it.
 //!
-//! `pending` finds what a target must still be sent about one group, `fallback` lets some targets wait for others, and `retry` says when a
+//! `pending` finds what a target must still be sent about one group, `news` which of its alerts are new, `fallback` lets some targets wait for others, and `retry` says when a
 //! failed notification is sent again.
 
 mod fallback;
+mod news;
 mod pending;
 pub(crate) mod retry;
 
-use crate::names::{AlertKey, AttemptId, GroupId, TargetName, hash};
+use crate::names::{AttemptId, GroupId, TargetName, hash};
 use crate::notification::{Digest, Kind, Notification, NotifiedGroup};
 use crate::policy::{Policy, Severity};
 use crate::state::target::{DeliveryState, Failures};
@@ -265,7 +266,9 @@ fn notified_group(candidate: &Candidate<'_>, kind: Kind, delivery: &DeliveryStat
     // Besides the main message a chat gets short messages, which name only new alerts. Mails are always complete.
     let is_short = matches!(kind, Kind::Escalated | Kind::Joined | Kind::Reminder) && !candidate.pending.main_message;
     let has_main_message = candidate.pending.main_message || delivery.main_message.is_some();
-    let news = if is_short { unannounced_alerts(group, delivery) } else { Vec::new() };
+    let Pending { kind: own_kind, announced, .. } = candidate.pending;
+    let news = if own_kind.is_new_alert() && announced > 0 { news::news(group, announced) } else { Vec::new() };
+    let news: Vec<_> = news.into_iter().map(|alert| alert.key.clone()).collect();
     let alerts = match (is_short && has_main_message, news.as_slice()) {
         (true, [one]) => vec![one.clone()],
         (true, _) => Vec::new(),
@@ -276,14 +279,6 @@ fn notified_group(candidate: &Candidate<'_>, kind: Kind, delivery: &DeliveryStat
     NotifiedGroup { group: id, episode: group.episode, revision: group.revision, severity, alerts, news, unknown }
 }
 
-/// The firing alerts that were not announced by a new message yet.
-fn unannounced_alerts(group: &Group, delivery: &DeliveryState) -> Vec<AlertKey> {
-    let announced = delivery.announced_revision;
-    let reopened = group.reopened_revision > announced;
-    let new = group.uninhibited().filter(|alert| alert.fired_revision > announced);
-    new.filter(|alert| reopened || alert.severity == Severity::Critical).map(|alert| alert.key.clone()).collect()
-}
-
 /// An id that all retries of a notification share and no other notification has. Mail readers show two mails with the same
 /// Message-ID only once.
 fn seed(kind: Kind, first: &Candidate<'_>, delivery: &DeliveryState, target: &TargetName) -> String {
@@ -292,7 +287,7 @@ fn seed(kind: Kind, first: &Candidate<'_>, delivery: &DeliveryState, target: &Ta
     let revision = match kind {
         Kind::Escalated | Kind::Joined => {
             let new = group.uninhibited().map(|alert| alert.fired_revision).filter(|fired| *fired > announced);
-            new.min().unwrap_or(group.state_revision)
+            new.max().unwrap_or(group.state_revision)
         }
         Kind::Reminder => group.reminder_revision,
         Kind::Resolved | Kind::Digest(Digest::Resolved) => group.state_revision,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::describe;
+use super::news::{self, news};
 use crate::names::TargetName;
 use crate::notification::{Digest, Kind};
 use crate::policy::{Capabilities, Policy, Severity, Target};
@@ -32,6 +32,8 @@ pub(crate) struct Pending {
     pub(crate) since: Timestamp,
     /// It is not sent before this time.
     pub(crate) ready_at: Timestamp,
+    /// The revision up to which a person has heard of the alerts; 0 if of none. The message names the later ones.
+    pub(crate) announced: u64,
     /// Failed attempts.
     pub(crate) failures: u32,
     /// It must not be part of a digest.
@@ -64,7 +66,8 @@ impl Pending {
     fn new(kind: Kind, severity: Severity, since: Timestamp) -> Self {
         let ready_at = Timestamp::default();
         let (main_message, send_separately, held) = (false, false, false);
-        Self { kind, severity, main_message, since, ready_at, failures: 0, send_separately, held, unaccepted: None }
+        let (announced, failures, unaccepted) = (0, 0, None);
+        Self { kind, severity, main_message, since, ready_at, announced, failures, send_separately, held, unaccepted }
     }
 
     /// The priority. `open` says whether the group still fires.
@@ -124,6 +127,7 @@ fn find(
     pending.main_message &= can.edit;
     pending.since = pending.since.max(pending.ready_at);
     pending.ready_at = pending.ready_at.max(retry_at(delivery, target_state));
+    pending.announced = delivery.announced_revision;
     pending.failures = delivery.failures.count;
     pending.send_separately = delivery.failures.send_separately;
     Some(pending)
@@ -223,34 +227,35 @@ fn new_message(group: &Group, delivery: &DeliveryState, main_message: bool) -> O
     }
     let severity = group.severity();
     let announced = delivery.announced_revision;
-    let known = group.firing().filter(|alert| alert.fired_revision <= announced);
-    let known: &BTreeSet<u64> = &known.filter_map(describe::replica_id).collect();
-    let is_copy = move |alert: &TrackedAlert| describe::replica_id(alert).is_some_and(|id| known.contains(&id));
-    let new_alerts = |least: Severity| {
-        move |alert: &&TrackedAlert| alert.severity >= least && alert.fired_revision > announced && !is_copy(alert)
-    };
+    let news = news(group, announced);
     if Some(severity) > delivery.sent_severity {
         let kind = if main_message { Kind::Firing } else { Kind::Escalated };
-        let (since, ready_at) = times_of(group, new_alerts(severity));
-        return Some(Pending { main_message, ready_at, ..Pending::new(kind, severity, since) });
+        return Some(Pending { main_message, ..about(kind, severity, group, &news) });
     }
-    let reopened = group.reopened_revision > announced;
-    let joined = new_alerts(if reopened { Severity::Info } else { Severity::Critical });
-    if reopened || group.uninhibited().any(|alert| joined(&alert)) {
-        let (since, ready_at) = times_of(group, joined);
-        return Some(Pending { main_message, ready_at, ..Pending::new(Kind::Joined, severity, since) });
-    }
-    let since = group.reminded_at.unwrap_or(group.changed_at);
-    let reminder_due = group.reminder_revision > announced;
-    reminder_due.then(|| Pending { main_message, ..Pending::new(Kind::Reminder, severity, since) })
+    let reminder = Pending::new(Kind::Reminder, severity, group.reminded_at.unwrap_or(group.changed_at));
+    let reminder = (group.reminder_revision > announced).then_some(reminder);
+    let message = match news.iter().map(|alert| alert.severity).max() {
+        worst if group.reopened_revision > announced => {
+            Some(about(Kind::Joined, worst.unwrap_or(severity), group, &news))
+        }
+        Some(Severity::Critical) => Some(about(Kind::Joined, Severity::Critical, group, &news)),
+        Some(worst) => {
+            let ready_at = news::warnings_ready_at(group, delivery, &news);
+            // A reminder names the warnings too. It does not wait for them, and does not lose its severity to them.
+            let reminder = reminder.filter(|reminder| worst < severity || reminder.since < ready_at);
+            reminder.or_else(|| Some(Pending { ready_at, ..about(Kind::Joined, worst, group, &news) }))
+        }
+        None => reminder,
+    };
+    message.map(|message| Pending { main_message, ..message })
 }
 
-/// Since when a message about these firing alerts is due, and until when it is held back.
-fn times_of(group: &Group, is_included: impl Fn(&&TrackedAlert) -> bool) -> (Timestamp, Timestamp) {
-    let alerts = || group.uninhibited().filter(|alert| is_included(alert));
+/// A message about new alerts. Those of its severity decide since when it is due, and until when it is held back.
+fn about(kind: Kind, severity: Severity, group: &Group, news: &[&TrackedAlert]) -> Pending {
+    let alerts = || news.iter().copied().filter(|alert| alert.severity >= severity);
     let since = alerts().map(|alert| alert.changed_at).min().unwrap_or(group.changed_at);
-    let held_until = alerts().map(|alert| alert.held_until.unwrap_or_default().max(alert.announced_from())).min();
-    (since, held_until.unwrap_or_default())
+    let ready_at = alerts().map(news::held_until).min().unwrap_or_default();
+    Pending { ready_at, ..Pending::new(kind, severity, since) }
 }
 
 /// A silent message in place of an edit, if the group became unknown or data is back.

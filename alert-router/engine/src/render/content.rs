@@ -8,7 +8,7 @@ use super::{line, unknown};
 use crate::describe::{self, MAX_TEXT};
 use crate::event::Suppression;
 use crate::names::GroupId;
-use crate::notification::{Kind, Notification};
+use crate::notification::Notification;
 use crate::policy::{Policy, Severity};
 use crate::state::group::TimelineEntry;
 use crate::state::{Group, TrackedAlert};
@@ -80,30 +80,37 @@ impl Content {
     /// The content of a message about one group.
     pub(super) fn for_group(id: &GroupId, group: &Group, policy: &Policy, notification: &Notification) -> Self {
         // A line about the alerts that have joined must not be followed by the command for an older one.
-        let news = notification.news();
-        let is_about_news = matches!(notification.kind, Kind::Joined | Kind::Escalated);
-        let new = group.firing().filter(|alert| is_about_news && news.contains(&alert.key));
+        let news = line::new_alerts(group, notification);
+        let is_about_news = line::is_about_news(group, notification, &news);
+        let new = news.iter().copied().filter(|_| is_about_news);
         let main_alert = describe::most_important(new).or_else(|| describe::main_alert(group));
+        // A main message stands for the whole group, also if its line names only what is new.
+        let shows_news = is_about_news && !notification.main_message;
         let firing_alert = main_alert.filter(|_| group.open);
         let delivery = group.delivery_state(&notification.attempt.target);
         let main_message = delivery.and_then(|delivery| delivery.main_message.as_ref());
         let hidden_entries = group.timeline.len().saturating_sub(MAX_TIMELINE);
         Self {
             line: line::for_group(group, policy, notification),
-            subject: group.subject.clone(),
+            subject: subject(group, notification, &news),
             title: match (group.open, group.unknown_since()) {
+                _ if shows_news => describe::subject_of(news.clone()),
                 (true, Some(_)) => format!("No data: {}", describe::subject(group)),
                 (true, None) => describe::subject(group),
                 (false, _) => line::closed_title(group),
             },
             resolved: !group.open && !group.stale,
-            is_grey: if group.open { group.unknown_since().is_some() } else { !group.stale && !group.has_recovered() },
+            is_grey: match group.open {
+                true => group.unknown_since().is_some() && !shows_news,
+                false => !group.stale && !group.has_recovered(),
+            },
             severity: match (group.open, group.stale) {
+                _ if shows_news => notification.severity,
                 (true, _) => group.severity(),
                 (false, true) => Severity::Warning,
                 (false, false) => group.peak_severity,
             },
-            description: description(group, firing_alert),
+            description: description(group, firing_alert, shows_news),
             action: firing_alert.and_then(action),
             alerts: if group.alerts.len() > 1 { all_alerts(&[group]) } else { AlertList::default() },
             new_alerts: new_alerts(group, notification),
@@ -125,12 +132,21 @@ impl Content {
     }
 }
 
+/// The subject of a mail. One that rings names what is new, or else what fires now. Others keep the subject of the episode.
+fn subject(group: &Group, notification: &Notification, news: &[&TrackedAlert]) -> String {
+    match news {
+        _ if !group.open || !notification.announces() || describe::alert_count(group) == 1 => group.subject.clone(),
+        [] => describe::subject(group),
+        _ => describe::subject_of(news.to_vec()),
+    }
+}
+
 /// The description of the main alert, if it can stand for the whole group.
-fn description(group: &Group, firing_alert: Option<&TrackedAlert>) -> Option<String> {
+fn description(group: &Group, firing_alert: Option<&TrackedAlert>, shows_news: bool) -> Option<String> {
     if group.stale {
         return Some(STALE.to_owned());
     }
-    if let Some(text) = unknown::description(group) {
+    if let Some(text) = unknown::description(group).filter(|_| !shows_news) {
         return Some(text.to_owned());
     }
     let alert = firing_alert.filter(|alert| group.alerts.len() == 1 || describe::summary_has_place(alert))?;

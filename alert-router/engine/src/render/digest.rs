@@ -1,47 +1,91 @@
 //! The content of a digest: how many alerts of which severity, the first one, and the full list.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::content::{self, Content};
 use super::line::{self, CLOSED, RESOLVED, UNKNOWN};
 use super::{infos, links};
 use crate::describe;
-use crate::names::GroupId;
-use crate::notification::{Digest, Notification};
+use crate::names::{AlertKey, GroupId};
+use crate::notification::{Digest, Notification, NotifiedGroup};
 use crate::policy::{Policy, Severity};
-use crate::state::{Group, State};
+use crate::state::{Group, State, TrackedAlert};
 use crate::text::{clean, cut, duration, time_of_day};
 use crate::time::Timestamp;
 
 /// The longest name of a target in a line, in UTF-16 units.
 const MAX_TARGET: usize = 24;
 
+/// A group in a digest. If earlier messages have named some of its alerts, the first line is only about the new ones.
+struct Part<'a> {
+    id: &'a GroupId,
+    group: &'a Group,
+    /// Empty if the whole group counts.
+    news: Vec<&'a TrackedAlert>,
+}
+
+impl<'a> Part<'a> {
+    fn of(state: &'a State, notified: &NotifiedGroup) -> Option<Self> {
+        let (id, group) = state.groups.get_key_value(&notified.group)?;
+        let keys: BTreeSet<&AlertKey> = notified.news.iter().collect();
+        Some(Self { id, group, news: group.firing().filter(|alert| keys.contains(&alert.key)).collect() })
+    }
+
+    fn alerts(&self) -> Vec<&'a TrackedAlert> {
+        if self.news.is_empty() { self.group.alerts.iter().collect() } else { self.news.clone() }
+    }
+
+    fn count(&self) -> usize {
+        if self.news.is_empty() { describe::alert_count(self.group) } else { self.news.len() }
+    }
+
+    fn severity(&self) -> Severity {
+        self.news.iter().map(|alert| alert.severity).max().unwrap_or_else(|| self.group.severity())
+    }
+
+    fn since(&self) -> Timestamp {
+        self.news.iter().map(|alert| alert.changed_at).min().unwrap_or(self.group.opened_at)
+    }
+
+    fn is_unknown(&self) -> bool {
+        self.group.unknown_since().is_some() && self.news.iter().all(|alert| alert.is_unknown())
+    }
+
+    fn subject(&self) -> String {
+        match (self.group.open, self.news.is_empty()) {
+            (false, _) => self.group.subject.clone(),
+            (true, true) => describe::subject(self.group),
+            (true, false) => describe::subject_of(self.news.clone()),
+        }
+    }
+}
+
 /// The content of a digest.
 pub(super) fn content(state: &State, policy: &Policy, notification: &Notification, kind: Digest) -> Content {
-    let mut sorted: Vec<(&GroupId, &Group)> =
-        notification.groups.iter().filter_map(|notified| state.groups.get_key_value(&notified.group)).collect();
-    sorted.sort_by_key(|(_, group)| {
-        (Reverse(group.open), Reverse(group.severity()), group.opened_at, group.started_at())
+    let parts = notification.groups.iter().filter_map(|notified| Part::of(state, notified));
+    let mut parts: Vec<Part<'_>> = parts.collect();
+    parts.sort_by_cached_key(|part| {
+        (Reverse(part.group.open), Reverse(part.severity()), part.since(), part.group.started_at())
     });
-    let groups: Vec<&Group> = sorted.iter().map(|(_, group)| *group).collect();
-    let severity = groups.iter().filter(|group| group.open).map(|group| group.severity()).max();
-    let alerts = groups.iter().map(|group| describe::alert_count(group)).sum();
+    let sorted: Vec<(&GroupId, &Group)> = parts.iter().map(|part| (part.id, part.group)).collect();
+    let groups: Vec<&Group> = parts.iter().map(|part| part.group).collect();
+    let severity = parts.iter().filter(|part| part.group.open).map(Part::severity).max();
+    let alerts = parts.iter().map(Part::count).sum();
     let (title, text) = match already_firing(state, notification, kind, &groups) {
-        Some(phrase) => (format!("{alerts} alerts {phrase}"), already_firing_line(&phrase, alerts, &groups)),
+        Some(phrase) => (format!("{alerts} alerts {phrase}"), already_firing_line(&phrase, alerts, &parts)),
         None => {
             let delay = line::delay(policy, notification);
             let count = match kind {
-                Digest::Held => held(alerts, &groups, notification.at, policy),
-                _ => count(kind, alerts, &groups),
+                Digest::Held => held(alerts, &parts, notification.at, policy),
+                _ => count(kind, alerts, &groups, critical_alerts(&parts)),
             };
-            (
-                title(kind, alerts, &groups),
-                line::first_of_many(&delay, &count, &first_subject(&groups), notification.can.attach),
-            )
+            let first = parts.first().map(Part::subject).unwrap_or_default();
+            (title(kind, alerts, &groups), line::first_of_many(&delay, &count, &first, notification.can.attach))
         }
     };
-    let mark = mark(&groups, severity);
+    let mark = mark(&parts, severity);
     let all = Content {
         line: line::with_mark(mark, &text),
         is_grey: [UNKNOWN, CLOSED].contains(&mark),
@@ -64,11 +108,11 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
 }
 
 /// The mark of the worst group. `severity` is the highest of those that are open.
-fn mark(groups: &[&Group], severity: Option<Severity>) -> &'static str {
+fn mark(parts: &[Part<'_>], severity: Option<Severity>) -> &'static str {
     match severity {
-        Some(_) if groups.iter().all(|group| !group.open || group.unknown_since().is_some()) => UNKNOWN,
+        Some(_) if parts.iter().all(|part| !part.group.open || part.is_unknown()) => UNKNOWN,
         Some(severity) => line::mark(severity),
-        None if groups.iter().all(|group| group.has_recovered()) => RESOLVED,
+        None if parts.iter().all(|part| part.group.has_recovered()) => RESOLVED,
         None => CLOSED,
     }
 }
@@ -109,19 +153,19 @@ fn title(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
 }
 
 /// `already firing when the router started: 37 alerts, 2 critical. First: odin: swap is on`.
-fn already_firing_line(phrase: &str, alerts: usize, groups: &[&Group]) -> String {
-    let critical = match critical_alerts(groups) {
+fn already_firing_line(phrase: &str, alerts: usize, parts: &[Part<'_>]) -> String {
+    let critical = match critical_alerts(parts) {
         0 => String::new(),
         critical => format!(", {critical} critical"),
     };
-    let first = groups.first().map(|group| group.subject.as_str()).unwrap_or_default();
+    let first = parts.first().map(|part| part.group.subject.as_str()).unwrap_or_default();
     format!("{phrase}: {alerts} alerts{critical}. First: {first}")
 }
 
 /// `3 alerts since 23:10, 1 is over`.
-fn held(alerts: usize, groups: &[&Group], now: Timestamp, policy: &Policy) -> String {
-    let since = groups.iter().map(|group| group.opened_at).min().unwrap_or(now);
-    let over = match groups.iter().flat_map(|group| &group.alerts).filter(|alert| !alert.firing).count() {
+fn held(alerts: usize, parts: &[Part<'_>], now: Timestamp, policy: &Policy) -> String {
+    let since = parts.iter().map(Part::since).min().unwrap_or(now);
+    let over = match parts.iter().flat_map(Part::alerts).filter(|alert| !alert.firing).count() {
         0 => String::new(),
         1 => ", 1 is over".to_owned(),
         over => format!(", {over} are over"),
@@ -130,8 +174,7 @@ fn held(alerts: usize, groups: &[&Group], now: Timestamp, policy: &Policy) -> St
 }
 
 /// `137 alerts in 2 min, 12 critical`.
-fn count(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
-    let critical = critical_alerts(groups);
+fn count(kind: Digest, alerts: usize, groups: &[&Group], critical: usize) -> String {
     match kind {
         Digest::Storm | Digest::AlreadyFiring => {
             format!("{alerts} alerts in {}, {critical} critical", opening_time(groups))
@@ -141,13 +184,8 @@ fn count(kind: Digest, alerts: usize, groups: &[&Group]) -> String {
     }
 }
 
-fn first_subject(groups: &[&Group]) -> String {
-    let subject = |group: &&Group| if group.open { describe::subject(group) } else { group.subject.clone() };
-    groups.first().map(subject).unwrap_or_default()
-}
-
-fn critical_alerts(groups: &[&Group]) -> usize {
-    groups.iter().flat_map(|group| group.firing()).filter(|alert| alert.severity == Severity::Critical).count()
+fn critical_alerts(parts: &[Part<'_>]) -> usize {
+    parts.iter().flat_map(Part::alerts).filter(|alert| alert.firing && alert.severity == Severity::Critical).count()
 }
 
 /// The time between the newest alerts of the first and the last group, at least a minute.

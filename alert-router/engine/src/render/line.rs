@@ -1,10 +1,12 @@
 //! The first line of a message, which a phone shows on its lock screen: a mark, perhaps why the message is late, the place, and
 //! what is wrong there.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::unknown;
 use crate::describe;
+use crate::names::AlertKey;
 use crate::notification::{Kind, Notification};
 use crate::policy::{Policy, Severity};
 use crate::state::certainty::Ending;
@@ -44,9 +46,13 @@ const TEST: &str = "🧪";
 /// The label that marks an alert as a test.
 const TEST_LABEL: &str = "gjallarhorn_test";
 
+fn is_test(group: &Group) -> bool {
+    group.alerts.iter().any(|alert| alert.labels.get(TEST_LABEL).is_some_and(|value| !value.is_empty()))
+}
+
 /// The mark of a group.
 pub(super) fn group_mark(group: &Group) -> &'static str {
-    if group.alerts.iter().any(|alert| alert.labels.get(TEST_LABEL).is_some_and(|value| !value.is_empty())) {
+    if is_test(group) {
         return TEST;
     }
     match (group.open, group.stale) {
@@ -83,11 +89,18 @@ pub(super) fn open_text(group: &Group, policy: &Policy, now: Timestamp) -> Strin
 pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notification) -> String {
     let now = notification.at;
     let delay = delay(policy, notification);
+    let news = new_alerts(group, notification);
+    if is_about_news(group, notification, &news) {
+        let mark = if is_test(group) { TEST } else { mark(notification.severity) };
+        return with_mark(mark, &naming(before(delay, group, &news, now), news));
+    }
     let text = match notification.kind {
         _ if group.stale => stale(group, now),
+        Kind::Reminder if group.open && !news.is_empty() => reminder_with_news(group, news, policy, now),
         kind if group.unknown_since().is_some() => {
             let since = group.unknown_since().unwrap_or(now);
-            unknown::no_data(&describe::group_text(group), since, now, &policy.zone, kind == Kind::Reminder)
+            let text = if news.is_empty() { describe::group_text(group) } else { describe::alerts_text(news) };
+            unknown::no_data(&text, since, now, &policy.zone, kind == Kind::Reminder)
         }
         _ if group.is_notice() && group.open => describe::group_text(group),
         _ if !group.open && group.ending() != Ending::Recovered => unknown::ended(group),
@@ -95,19 +108,48 @@ pub(super) fn for_group(group: &Group, policy: &Policy, notification: &Notificat
             resolved_before_sent(group, policy, notification)
         }
         _ if !group.open => format!("{delay}{}", resolved(group, now)),
-        Kind::Reminder => format!("still after {}: {}", duration(group.duration(now)), describe::group_text(group)),
+        Kind::Reminder => naming(still_after(group, now), describe::relevant_alerts(group)),
         Kind::Data => format!("data is back: {}", describe::group_text(group)),
         Kind::Edit | Kind::Repost if !group.flapping => describe::group_text(group),
-        Kind::Escalated | Kind::Joined => {
-            let alerts = new_alerts(group, notification);
-            format!("{}{}", before(delay, group, &alerts, now), describe::alerts_text(alerts))
-        }
         _ => {
             let alerts: Vec<&TrackedAlert> = group.firing().collect();
-            format!("{}{}", before(delay, group, &alerts, now), describe::group_text(group))
+            naming(before(delay, group, &alerts, now), describe::relevant_alerts(group))
         }
     };
     with_mark(group_mark(group), &text)
+}
+
+/// Whether a message is about its new alerts, and not about the whole group.
+pub(super) fn is_about_news(group: &Group, notification: &Notification, news: &[&TrackedAlert]) -> bool {
+    let is_known = |alert: &&TrackedAlert| !alert.is_unknown() || group.unknown_since().is_none();
+    group.open && !group.is_notice() && notification.kind != Kind::Reminder && news.iter().any(is_known)
+}
+
+/// The beginning of a line, followed by alerts in the room that it leaves.
+fn naming(beginning: String, alerts: Vec<&TrackedAlert>) -> String {
+    let room = describe::MAX_TEXT.saturating_sub(units(&beginning));
+    beginning + &describe::text_within(alerts, room)
+}
+
+fn still_after(group: &Group, now: Timestamp) -> String {
+    format!("still after {}: ", duration(group.duration(now)))
+}
+
+/// `still after 4 h: odin: pool tank DEGRADED. New: odin: pool usb lost a disk`.
+fn reminder_with_news(group: &Group, news: Vec<&TrackedAlert>, policy: &Policy, now: Timestamp) -> String {
+    let new: BTreeSet<&AlertKey> = news.iter().map(|alert| &alert.key).collect();
+    let mut old = describe::relevant_alerts(group);
+    old.retain(|alert| !new.contains(&alert.key));
+    if old.is_empty() {
+        return describe::alerts_text(news);
+    }
+    let ending = format!(". New: {}", describe::headline(news, describe::MAX_TEXT / 2));
+    let room = describe::MAX_TEXT.saturating_sub(units(&ending));
+    let text = match group.unknown_since() {
+        Some(since) => unknown::no_data(&describe::headline(old, room), since, now, &policy.zone, true),
+        None => still_after(group, now) + &describe::headline(old, room),
+    };
+    cut(&text, room) + &ending
 }
 
 /// A mark and a text, cut to the length of a line.
@@ -130,11 +172,10 @@ fn delay_reason(notification: &Notification) -> String {
     reason.map_or_else(String::new, |reason| format!(" ({reason})"))
 }
 
-/// The new alerts of a notification, or all that fire if none is new.
-fn new_alerts<'a>(group: &'a Group, notification: &Notification) -> Vec<&'a TrackedAlert> {
+/// The alerts of a notification that are new beside those of earlier messages.
+pub(super) fn new_alerts<'a>(group: &'a Group, notification: &Notification) -> Vec<&'a TrackedAlert> {
     let keys = notification.news();
-    let new: Vec<&TrackedAlert> = group.firing().filter(|alert| keys.contains(&alert.key)).collect();
-    if new.is_empty() { group.firing().collect() } else { new }
+    group.firing().filter(|alert| keys.contains(&alert.key)).collect()
 }
 
 /// Why the message is late, or else how often the alerts have fired. Both together would leave no room for the alert.

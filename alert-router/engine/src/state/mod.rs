@@ -59,6 +59,9 @@ pub(crate) struct State {
     /// Alerts can be unknown. Not so while the events of a release that believed every end are replayed.
     #[serde(default)]
     pub(crate) knows_unknown: bool,
+    /// A warning that joins a group gets a message. Not so in the state and the events of a release that only edited for it.
+    #[serde(default)]
+    pub(crate) names_warnings: bool,
     #[serde(default, skip_serializing_if = "partner::PartnerState::is_empty")]
     pub(crate) partner: partner::PartnerState,
     #[serde(skip)]

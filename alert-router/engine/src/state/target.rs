@@ -49,8 +49,11 @@ pub(crate) struct DeliveryState {
     pub(crate) announced_revision: u64,
     /// The highest severity that was sent.
     pub(crate) sent_severity: Option<Severity>,
-    /// When the last new message was sent.
+    /// When the last new message was sent. Reminders count from here.
     pub(crate) sent_at: Option<Timestamp>,
+    /// The same for one that only named a warning beside a critical alert, and so postpones no reminder.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) aside_sent_at: Option<Timestamp>,
     /// The end of the episode was sent.
     pub(crate) end_sent: bool,
     /// The main message, which is kept up to date.
@@ -73,6 +76,13 @@ pub(crate) struct DeliveryState {
     /// The id of a main message that no longer exists, although a partner may still name it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) deleted_message: Option<String>,
+}
+
+impl DeliveryState {
+    /// When the last new message of any kind was sent.
+    pub(crate) fn last_message_at(&self) -> Option<Timestamp> {
+        self.sent_at.max(self.aside_sent_at)
+    }
 }
 
 /// Failed attempts since the last successful one.

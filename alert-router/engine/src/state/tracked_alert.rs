@@ -3,6 +3,8 @@
 //! Its labels are stored in one string: an alert storm brings ten thousand alerts, and a map of three labels would allocate a
 //! node made for eleven.
 
+use std::num::NonZeroU64;
+
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::certainty::Certainty;
@@ -47,6 +49,9 @@ pub(crate) struct TrackedAlert {
     pub(crate) ended_at: Option<Timestamp>,
     /// The revision of the group at which it last began to fire, or was first received.
     pub(crate) fired_revision: u64,
+    /// It takes the place of an alert about the same thing, which was news from this revision on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) continues: Option<NonZeroU64>,
     /// It fires again with the same start, and every target was sent it before. It is not listed as new again.
     pub(crate) announced_before: bool,
     /// The same alert fires with a later start, so webhooks about this firing are outdated.
@@ -114,6 +119,7 @@ impl TrackedAlert {
             changed_at: at,
             ended_at: (!firing).then(|| alert.ends_at.unwrap_or(at)),
             fired_revision: revision,
+            continues: None,
             announced_before: false,
             superseded: false,
             absent: false,
@@ -171,6 +177,12 @@ impl TrackedAlert {
         self.changed_at = at;
         self.ended_at = None;
         self.fired_revision = revision;
+        self.continues = None;
+    }
+
+    /// The revision from which on a message names what it is about.
+    pub(crate) fn news_revision(&self) -> u64 {
+        self.continues.map_or(self.fired_revision, NonZeroU64::get)
     }
 
     /// Whether another alert inhibits it, or did until it ended.
@@ -274,7 +286,7 @@ mod tests {
     /// In an alert storm the state contains ten thousand of them.
     #[test]
     fn a_tracked_alert_stays_small() {
-        assert!(size_of::<TrackedAlert>() <= 248, "{} bytes", size_of::<TrackedAlert>());
+        assert!(size_of::<TrackedAlert>() <= 256, "{} bytes", size_of::<TrackedAlert>());
     }
 
     #[test]

@@ -53,6 +53,7 @@ fn no_mail_is_sent_if_discord_works_or_the_alert_ends_in_time() {
     world.receive(hook("a", &[critical("tank")]));
     assert_eq!(world.deliver_all(&discord()), [Kind::Firing]);
     world.receive(hook("a", &[critical("tank"), warning("usb")]));
+    assert_eq!(world.wait(2 * MINUTE).deliver_all(&discord()), [Kind::Edit, Kind::Joined]);
     assert_eq!(world.wait(HOUR).deliver_all(&mail()), []);
     world.receive(hook("b", &[critical("usb")])).receive(hook("c", &[info("usb")]));
     fail(&mut world);

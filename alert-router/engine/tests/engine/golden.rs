@@ -78,12 +78,12 @@ fn several_at_once_are_one_line() {
     };
     assert_eq!(
         line_of(&[down("odin"), down("pi-1"), down("pi-2")]),
-        "🔴 unreachable for 5 min on 3 hosts (odin, pi-1 +1)"
+        "🔴 unreachable for 5 min on 3 hosts (odin, pi-1, pi-2)"
     );
     let other = rule("warning", &[("alertname", "Other"), ("instance", "odin")], "odin: swap is on again");
     assert_eq!(
         line_of(&[pool("tank", "odin: pool tank degraded, can lose 1"), other]),
-        "🔴 odin: pool tank degraded and 1 more"
+        "🔴 odin: pool tank degraded, also swap is on again"
     );
 }
 

@@ -14,6 +14,7 @@ mod late;
 mod limits;
 mod maintenance;
 mod model;
+mod named;
 mod own;
 mod partner;
 mod public;

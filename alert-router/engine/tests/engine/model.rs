@@ -5,6 +5,7 @@
 //! - nothing is told twice, except once per attempt whose end was not known, and then it says so;
 //! - a critical that was never tried goes before any warning;
 //! - every critical that fires is in a message about something that fires: its own, or that of the alert that explains it;
+//! - every warning and critical that fires was named by the first line of a message that rang, or was listed in a digest;
 //! - the clock, once it was told, has nothing left to do until later;
 //! - checkpoint and journal make the same engine, byte for byte; every table keeps its bound.
 //!
@@ -120,6 +121,8 @@ struct Model {
     urgent: BTreeMap<(TargetName, GroupId), Timestamp>,
     /// Alerts that another one explained.
     explained: BTreeSet<(GroupId, AlertKey)>,
+    /// The things that a message with a sound has named to a target since they last began to fail.
+    named: BTreeSet<(TargetName, String)>,
     deliveries: u64,
 }
 
@@ -135,6 +138,7 @@ impl Model {
             dead: BTreeSet::new(),
             urgent: BTreeMap::new(),
             explained: BTreeSet::new(),
+            named: BTreeSet::new(),
             deliveries: 0,
         };
         let configured = model.journal.engine.configured();
@@ -159,6 +163,9 @@ impl Model {
         assert!(!decision.reason.is_empty(), "{decision:?}");
         let Some(group) = &decision.group else { return };
         for key in &decision.alerts {
+            if matches!(decision.what, DecisionKind::Fired | DecisionKind::Refired) {
+                self.named.retain(|(_, thing)| !key.fingerprint.ends_with(thing));
+            }
             match (decision.what, &decision.target) {
                 (DecisionKind::Fired | DecisionKind::Refired | DecisionKind::Resolved, _) => {
                     self.accepted.insert((group.clone(), key.clone()));
@@ -240,6 +247,12 @@ impl Model {
             self.urgent.remove(&(name.clone(), about.group.clone()));
         }
         let draft = self.journal.engine.draft(&notification);
+        if matches!(answer, Answer::Takes) && notification.announces() {
+            let shown = peer::first_sight(&notification, &draft);
+            let things = (0..GROUPS).flat_map(|group| (0..ALERTS).map(move |number| format!("g{group}a{number}")));
+            let named = things.filter(|thing| shown.iter().all(|text| text.contains(thing)));
+            self.named.extend(named.map(|thing| (name.clone(), thing)));
+        }
         let reason = "peer said so".to_owned();
         let outcome = match answer {
             Answer::Takes => self.peers[target].take(&notification, &draft),
@@ -322,6 +335,19 @@ impl Model {
         }
     }
 
+    /// Every target that has given nothing up was told the name of each thing that fails.
+    fn check_named(&self) {
+        for (group, thing) in self.journal.firing_things() {
+            for target in self.targets() {
+                let is_named = self.named.contains(&(target.clone(), thing.clone()));
+                assert!(
+                    is_named || self.dead.contains(&(target.clone(), group.clone())),
+                    "{thing} was not named to {target}"
+                );
+            }
+        }
+    }
+
     fn check_end(&self) {
         // The router's own notices about a target do not reach that target.
         for (group, key) in self.accepted.iter().filter(|(_, key)| key.fingerprint.starts_with("Thing")) {
@@ -345,6 +371,7 @@ fn run(policy: Policy, steps: &[Step]) {
     }
     model.drain();
     model.check_firing();
+    model.check_named();
     model.end();
     model.check_end();
 }

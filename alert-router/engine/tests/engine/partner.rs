@@ -139,6 +139,23 @@ impl Pair {
 }
 
 #[test]
+fn a_warning_that_joins_is_named_once_by_whichever_router_can() {
+    let apps = ["wiki", "assistant"].map(crate::named::app);
+    // It waits if it follows the first message within seconds, and the primary's edit is no announcement.
+    for (after, primary_stops, by) in [(600, false, PRIMARY), (20, false, PRIMARY), (20, true, STANDBY)] {
+        let mut pair = Pair::new();
+        pair.receive("g", &apps[..1]).run(after).receive("g", &apps).run(20);
+        pair.routers[PRIMARY].runs = !primary_stops;
+        pair.run(600);
+        for target in [discord(), mail()] {
+            let mut told = pair.told(&target, "home/assistant");
+            told.retain(|(_, kind)| *kind != Kind::Edit);
+            assert_eq!(told, [(by, Kind::Joined)], "{target} after {after} s");
+        }
+    }
+}
+
+#[test]
 fn a_healthy_pair_sends_what_one_router_would() {
     let (mut pair, tank, usb) = (Pair::new(), critical("tank"), critical("usb"));
     pair.receive("g", std::slice::from_ref(&tank))

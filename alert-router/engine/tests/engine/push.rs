@@ -111,7 +111,7 @@ fn a_rise_rings_and_is_mailed_in_the_thread() {
     let reply = world.deliver_next(&mail());
     let message = world.mail(&reply);
     assert_eq!((reply.kind, message.importance), (Kind::Escalated, Importance::High));
-    assert_eq!((message.references_seed, message.subject), (vec![root.seed.clone()], world.mail(&root).subject));
+    assert_eq!((message.references_seed, message.subject), (vec![root.seed], "odin: pool backup DEGRADED".to_owned()));
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn edits_are_five_seconds_apart_and_old_messages_change_only_for_a_reason() {
     world.wait(3700).receive(hook("a", &[worded]));
     assert_eq!(world.deliver_all(&discord()), [], "other words alone do not touch an old message");
     world.receive(hook("a", &[critical("tank"), warning("backup")]));
-    assert_eq!(world.deliver_all(&discord()), [Kind::Edit]);
+    assert_eq!(world.deliver_all(&discord()), [Kind::Joined, Kind::Edit]);
 }
 
 #[test]
@@ -339,6 +339,6 @@ fn criticals_that_join_many_groups_ring_once_and_each_message_is_edited() {
     }
     let digest = world.deliver_next(&discord());
     let message = world.discord(&digest);
-    assert!(message.content.starts_with("🔴 46 alerts in 1 min") && !message.silent, "{}", message.content);
+    assert!(message.content.starts_with("🔴 23 alerts in 1 min") && !message.silent, "{}", message.content);
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit; 23]);
 }

@@ -15,7 +15,9 @@ use crate::journal::load::StoredEvent;
 
 const RECEIVED: &str = "received";
 /// The kind of the event that a router writes when it starts.
-pub(crate) const CONFIGURED: &str = "configured-2";
+pub(crate) const CONFIGURED: &str = "configured-3";
+/// The same of a router that sent no message about a warning that joined a group.
+pub(crate) const EDITING_CONFIGURED: &str = "configured-2";
 /// The same of a router that believed every end of an alert.
 pub(crate) const OLD_CONFIGURED: &str = "configured";
 
@@ -162,7 +164,7 @@ pub fn kind_words(notification: &Notification) -> &'static str {
     match notification.kind {
         Kind::Firing => "new message",
         Kind::Escalated => "new message: it became worse",
-        Kind::Joined => "new message: a critical alert joined",
+        Kind::Joined => "new message: an alert joined",
         Kind::Reminder => "reminder",
         Kind::Edit => "edit",
         Kind::Repost => "the card again",

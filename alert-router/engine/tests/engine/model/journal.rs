@@ -1,6 +1,6 @@
 //! What a shell keeps on disk: every event, now and then a checkpoint.
 
-use gjallarhorn_engine::{Decision, Engine, Event, Policy, Timestamp};
+use gjallarhorn_engine::{Decision, Engine, Event, GroupId, Policy, Timestamp};
 
 pub(super) struct Journal {
     pub(super) engine: Engine,
@@ -54,6 +54,22 @@ impl Journal {
         let firing = alerts.filter(|alert| alert["firing"] == true && alert["severity"] == "Critical");
         let summary = firing.map(|alert| alert["annotations"]["summary"].as_str().unwrap_or_default());
         summary.filter_map(|summary| summary.split_once("thing ")?.1.split(' ').next()).map(str::to_owned).collect()
+    }
+
+    /// The group and name of each warning and critical alert of the sender that fires, and that no other explains.
+    pub(super) fn firing_things(&self) -> Vec<(GroupId, String)> {
+        let state: serde_json::Value = serde_json::from_slice(&self.engine.checkpoint()).unwrap();
+        let mut things = Vec::new();
+        for (id, group) in state["state"]["groups"].as_object().unwrap() {
+            for alert in group["alerts"].as_array().unwrap().iter().filter(|_| group["open"] == true) {
+                let counts =
+                    alert["firing"] == true && alert["severity"] != "Info" && alert["inhibition"]["By"].is_null();
+                if let Some(name) = alert["labels"]["pool"].as_str().filter(|_| counts) {
+                    things.push((GroupId(id.clone()), name.to_owned()));
+                }
+            }
+        }
+        things
     }
 
     pub(super) fn check_bounds(&self) {

@@ -102,6 +102,15 @@ fn line(notification: &Notification, draft: &Draft) -> String {
     text.lines().next().unwrap_or_default().to_owned()
 }
 
+/// The texts that must each name a new thing: the first line, and the subject of a mail. A digest names things in its list.
+pub(super) fn first_sight(notification: &Notification, draft: &Draft) -> Vec<String> {
+    match notification.kind {
+        Kind::Digest(_) => vec![whole_text(notification, draft)],
+        _ if notification.can.edit => vec![line(notification, draft)],
+        _ => vec![draft.line().to_owned(), draft.mail().subject],
+    }
+}
+
 /// Everything a person can read in it.
 fn whole_text(notification: &Notification, draft: &Draft) -> String {
     if !notification.can.edit {
