@@ -51,12 +51,15 @@ images() {
   step image tests/rig/zfs/build.sh trixie
   step board tests/rig/pi/build.sh
   step cluster tests/rig/dqlite/build.sh
+  step hosts tests/rig/debian/build.sh trixie
 }
 
 beside images
 step peers peers
 step rules rules
 step build cargo build --locked --workspace
+export GJALLARHORN_DIST=.state/test/dist
+step packages tests/rig/debian/packages.sh "${CARGO_TARGET_DIR:-target}/debug" "$GJALLARHORN_DIST"
 step charts charts
 joined images
 step tests ignored_tests system

@@ -1,23 +1,22 @@
 #!/bin/bash
 # boot.sh ROOT FOLDER NAME: run the systemd of ROOT as the first process of a container with the hostname NAME. Run as root.
 #
-# The container has its own processes, mounts and network. What it writes is kept in memory, on the empty FOLDER, and ends with this
-# process. The settings of the kernel are read-only in it. Its control group is `FOLDER/cgroup`, a link that the caller removes.
+# The container has its own processes and mounts, and the network of the caller. What it writes goes to FOLDER/disk, where a later boot
+# finds it. The settings of the kernel are read-only in it. Its control group is `FOLDER/cgroup`, a link that the caller removes.
 set -euo pipefail
 [ $# -ge 3 ] || { sed -n '2,5s/^# \{0,1\}//p' "$0" >&2; exit 64; }
 lower=$1 folder=$2 name=$3
 
 if [ "${4:-}" != inside ]; then
   group=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET)/$(basename "$folder")
-  mkdir "$group" "$folder/memory"
-  ln -s "$group" "$folder/cgroup"
+  mkdir "$group"
+  ln -sfn "$group" "$folder/cgroup"
   echo $$ >"$group/cgroup.procs"
-  exec unshare --mount --propagation private --net --uts --ipc --cgroup --pid --fork --kill-child "$0" "$@" inside
+  exec unshare --mount --propagation private --uts --ipc --cgroup --pid --fork --kill-child "$0" "$@" inside
 fi
 
-mount -t tmpfs tmpfs "$folder/memory"
-cd "$folder/memory"
-mkdir -m 755 upper work root
+cd "$folder/disk"
+install -d -m 755 upper work root
 mount -t overlay overlay -o "lowerdir=$lower,upperdir=upper,workdir=work" root
 cd root
 mount -t proc proc proc
@@ -29,11 +28,13 @@ cp -a /dev/{null,zero,full,random,urandom,tty} dev/
 mkdir dev/pts
 mount -t devpts -o newinstance,ptmxmode=666 devpts dev/pts
 ln -s pts/ptmx dev/ptmx
-echo "$name" >etc/hostname
-tr -d - </proc/sys/kernel/random/uuid >etc/machine-id
-printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$name" >etc/hosts
-ln -s /dev/null etc/systemd/system/console-getty.service
-ln -s /dev/null etc/systemd/system/timers.target
+if [ ! -L etc/systemd/system/timers.target ]; then
+  echo "$name" >etc/hostname
+  tr -d - </proc/sys/kernel/random/uuid >etc/machine-id
+  printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$name" >etc/hosts
+  ln -s /dev/null etc/systemd/system/console-getty.service
+  ln -s /dev/null etc/systemd/system/timers.target
+fi
 pivot_root . mnt
 umount --lazy /mnt
 echo booting

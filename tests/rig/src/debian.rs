@@ -5,7 +5,7 @@
 use std::path::Path;
 use std::time::Duration;
 
-use anyhow::{Context, Result, anyhow};
+use anyhow::{Context, Result};
 use tempfile::TempDir;
 
 use crate::namespaces::Namespaces;
@@ -30,37 +30,89 @@ pub fn switch() -> Result<Namespaces> {
     Ok(switch)
 }
 
-/// One host, switched off when dropped.
+/// One host, switched off when dropped. Its disk is in memory, so a power cut ends its programs but loses nothing that they wrote.
 #[derive(Debug)]
 pub struct Debian {
-    container: Running,
+    /// `None` while it is switched off.
+    container: Option<Running>,
+    /// Its network and its disk, which outlast a reboot.
+    machine: Namespaces,
     folder: TempDir,
+    root: String,
+    name: String,
+    number: u8,
     init: u32,
 }
 
 impl Debian {
-    /// Boots `suite` (bookworm or trixie) with this number in the network. It has no default route.
+    /// Boots `suite` (bookworm or trixie) with this number in the network.
     ///
     /// # Errors
     /// When the root folder cannot be built, or systemd does not start.
     pub fn boot(suite: &str, name: &str, number: u8, switch: &Namespaces) -> Result<Debian> {
-        let scripts = checkout().join("tests/rig/debian");
-        let built = Program::new("build.sh", scripts.join("build.sh")).arg(suite).run(4 * TIMEOUT)?;
-        let (root, folder) = (built.lines().last().context("build.sh printed no path")?, temporary()?);
-        let boot = Program::new(name, "setpriv").args(["--pdeathsig", "KILL"]).arg(scripts.join("boot.sh"));
-        let container = boot.arg(root).arg(folder.path()).arg(name).start()?;
-        let mut host = Debian { container, folder, init: 0 };
-        host.container.wait_for_line("booting", DEFAULT_TIMEOUT)?;
-        let pid = host.container.pid();
-        host.init = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children"))?.trim().parse()?;
-        let (init, port) = (host.init, format!("port{number}"));
+        let build = Program::new("build.sh", checkout().join("tests/rig/debian/build.sh"));
+        let built = build.arg(suite).run(4 * TIMEOUT)?;
+        let root = built.lines().last().context("build.sh printed no path")?.to_owned();
+        let (machine, folder) = (Namespaces::new(name)?, temporary()?);
+        machine.shell(&format!("cd {} && mkdir disk && mount -t tmpfs tmpfs disk", folder.path().display()))?;
+        let (pid, port) = (machine.pid(), format!("port{number}"));
         switch.shell(&format!(
-            "ip link add {port} type veth peer name eth0 netns {init} && ip link set {port} master lan up"
+            "ip link add {port} type veth peer name eth0 netns {pid} && ip link set {port} master lan up"
         ))?;
-        host.shell(&format!("ip address add {NETWORK}.{number}/24 dev eth0 && ip link set eth0 up"))?;
-        let state = || host.shell("sleep 0.3; systemctl is-system-running --wait; true").unwrap_or_default();
-        until("systemd", 2 * DEFAULT_TIMEOUT, || matches!(state().trim(), "running" | "degraded").then_some(()))?;
+        let mut host = Debian { container: None, machine, folder, root, name: name.to_owned(), number, init: 0 };
+        host.connect()?;
+        host.switch_on()?;
         Ok(host)
+    }
+
+    /// Boots it, and waits until systemd has started its services. It has no address until [`Debian::connect`].
+    ///
+    /// # Errors
+    /// When systemd does not start.
+    pub fn switch_on(&mut self) -> Result<()> {
+        let boot = self.machine.program(&self.name, checkout().join("tests/rig/debian/boot.sh"));
+        let container = self.container.insert(boot.arg(&self.root).arg(self.folder.path()).arg(&self.name).start()?);
+        container.wait_for_line("booting", DEFAULT_TIMEOUT)?;
+        let pid = container.pid();
+        self.init = std::fs::read_to_string(format!("/proc/{pid}/task/{pid}/children"))?.trim().parse()?;
+        let state = || self.shell("sleep 0.3; systemctl is-system-running --wait; true").unwrap_or_default();
+        until("systemd", 2 * DEFAULT_TIMEOUT, || matches!(state().trim(), "running" | "degraded").then_some(()))
+    }
+
+    /// Gives it its address and its default route, as DHCP does. The switch forwards nothing.
+    ///
+    /// # Errors
+    /// When it has them already.
+    pub fn connect(&self) -> Result<()> {
+        let address = format!("ip address add {NETWORK}.{}/24 dev eth0", self.number);
+        self.machine
+            .shell(&format!("{address} && ip link set eth0 up && ip route add default via {NETWORK}.1"))
+            .map(drop)
+    }
+
+    /// Lets systemd stop the services, and switches it off.
+    ///
+    /// # Errors
+    /// When systemd does not end.
+    pub fn shut_down(&mut self) -> Result<()> {
+        // The command is ended with all other processes.
+        drop(self.shell("systemctl poweroff"));
+        self.container.as_mut().context("it is switched off")?.ended(3 * DEFAULT_TIMEOUT)?;
+        self.cut_power()
+    }
+
+    /// Kills all its processes at once. No connection is closed towards other hosts.
+    ///
+    /// # Errors
+    /// When they cannot be killed.
+    pub fn cut_power(&mut self) -> Result<()> {
+        self.machine.shell("ip link set eth0 down && ip address flush dev eth0")?;
+        // All processes of the control group that `boot.sh` made, and then the group.
+        let script = "cd -P \"$1/cgroup\" && echo 1 >cgroup.kill && until find \"$PWD\" -depth -type d -delete; do sleep 0.1; done";
+        if let Some(_container) = self.container.take() {
+            Program::new("clean", "sh").args(["-c", script, "sh"]).arg(self.folder.path()).run(DEFAULT_TIMEOUT)?;
+        }
+        Ok(())
     }
 
     /// The words before a command that is to run on the host, as root in `/root`.
@@ -105,16 +157,12 @@ impl Debian {
     /// # Errors
     /// When `start` fails.
     pub fn beside<T: Send>(&self, start: impl FnOnce() -> Result<T> + Send) -> Result<T> {
-        let init = self.init;
-        let entered = move || Namespaces::enter_network(init).and_then(|()| start());
-        std::thread::scope(|scope| scope.spawn(entered).join()).map_err(|_| anyhow!("the server panicked"))?
+        self.machine.beside(start)
     }
 }
 
 impl Drop for Debian {
     fn drop(&mut self) {
-        // All processes of the control group that `boot.sh` made, and then the group.
-        let script = "cd -P \"$1/cgroup\" && echo 1 >cgroup.kill && until find \"$PWD\" -depth -type d -delete; do sleep 0.1; done";
-        drop(Program::new("clean", "sh").args(["-c", script, "sh"]).arg(self.folder.path()).run(DEFAULT_TIMEOUT));
+        drop(self.cut_power());
     }
 }

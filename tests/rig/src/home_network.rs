@@ -118,7 +118,11 @@ const LINE_UP: &str = "ip link set wan up && ip route add default via 203.0.113.
 /// The DNS server of the house asks one outside.
 const FORWARD: [&str; 2] = ["--server=1.1.1.1", "--cache-size=0"];
 
-fn dnsmasq(within: &Namespaces, arguments: &[String]) -> Result<Running> {
+/// Starts a DNS server that knows only what the arguments tell it.
+///
+/// # Errors
+/// When it cannot be unpacked, or does not start.
+pub fn dnsmasq(within: &Namespaces, arguments: &[String]) -> Result<Running> {
     let package = Package::unpack("dnsmasq-base")?;
     let program = within.program("dnsmasq", package.file("sbin/dnsmasq")).env("LD_LIBRARY_PATH", package.libraries());
     let program = program.args(["--keep-in-foreground", "--user=root", "--conf-file=/dev/null", "--pid-file="]);

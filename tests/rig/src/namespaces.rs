@@ -9,7 +9,7 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, anyhow};
 use nix::sched::{CloneFlags, setns};
 
 use crate::process::{Program, Running};
@@ -69,6 +69,16 @@ impl Namespaces {
     pub fn outside_path(&self, path: &Path) -> PathBuf {
         let relative = path.strip_prefix("/").unwrap_or(path);
         Path::new("/proc").join(self.pid().to_string()).join("root").join(relative)
+    }
+
+    /// Starts a server of the test in their network.
+    ///
+    /// # Errors
+    /// When `start` fails.
+    pub fn beside<T: Send>(&self, start: impl FnOnce() -> Result<T> + Send) -> Result<T> {
+        let pid = self.pid();
+        let entered = move || Namespaces::enter_network(pid).and_then(|()| start());
+        std::thread::scope(|scope| scope.spawn(entered).join()).map_err(|_| anyhow!("the server panicked"))?
     }
 
     /// Moves the calling thread into the network namespace of a process. It cannot return.

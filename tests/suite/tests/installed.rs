@@ -3,16 +3,18 @@
 
 #![expect(clippy::print_stdout, reason = "the commands and their output are the transcript of an installation")]
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_rig::chain::{Alertmanager, Pace, Page, Prometheus, Router, Wiring};
+use gjallarhorn_rig::debian::Debian;
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::guest::Guest;
 use gjallarhorn_rig::pi::Pi;
 use gjallarhorn_rig::place::{checkout, free_port};
 use gjallarhorn_rig::process::Program;
+use gjallarhorn_rig::terminal::Terminal;
 use gjallarhorn_rig::wait::until;
 use gjallarhorn_suite::tree;
 
@@ -128,14 +130,60 @@ impl<M: Machine> Host<M> {
     }
 }
 
-/// The packages for an architecture from `make package`.
+/// The packages for an architecture from `make package`, or from the folder that `GJALLARHORN_DIST` names.
+#[expect(clippy::disallowed_methods, reason = "the scripts choose the packages")]
 pub(crate) fn packages(architecture: &str) -> Result<Vec<PathBuf>> {
-    let found = Program::new("ls", "sh")
-        .args(["-c", &format!("ls dist/gjallarhorn-*_{architecture}.deb")])
-        .within(&checkout())
-        .run(TIMEOUT);
-    let found = found.context("there are no packages; run `make package` first")?;
-    Ok(found.lines().map(|path| checkout().join(path)).collect())
+    packages_in(&checkout().join(std::env::var_os("GJALLARHORN_DIST").unwrap_or_else(|| "dist".into())), architecture)
+}
+
+/// The packages for an architecture in a folder.
+pub(crate) fn packages_in(folder: &Path, architecture: &str) -> Result<Vec<PathBuf>> {
+    let list = Program::new("ls", "sh").args(["-c", &format!("ls gjallarhorn-*_{architecture}.deb")]);
+    let found = list.within(folder).run(TIMEOUT).context("there are no packages; run `make package` first")?;
+    Ok(found.lines().map(|name| folder.join(name)).collect())
+}
+
+/// Installs four hosts with the commands of README.md, and takes the answers that they suggest. The first host monitors the others and
+/// sends to this Discord webhook. Returns its screen.
+pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<String> {
+    let blocks = readme_blocks()?;
+    let [.., others, first] = &blocks[..] else { bail!("README has the commands {blocks:?}") };
+    ensure!(others.len() == 2 && first.len() == 2, "not two commands for each host: {blocks:?}");
+    for host in &hosts[1..] {
+        types(host, &others[0], &[])?;
+        // Whether this host should probe the internet.
+        types(host, &others[1], &[("this one? [y/N]", "")])?;
+    }
+    types(&hosts[0], &first[0], &[])?;
+    let answers =
+        [("URL, token or address", webhook_url), ("with apt? [Y/n]", ""), ("services? [Y/n]", ""), ("ring? [Y/n]", "")];
+    let screen = types(&hosts[0], &first[1], &answers)?;
+    ensure!(screen.matches("]: ").count() == answers.len(), "it asked more");
+    ensure!(
+        screen.contains("4/5 delivered to phone") && screen.contains("The setup is complete"),
+        "it did not end well"
+    );
+    Ok(screen)
+}
+
+/// Types a command on a terminal and answers its questions. Returns the screen.
+pub(crate) fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> Result<String> {
+    const END: &str = "exit code ";
+    let mut terminal = Terminal::start(&format!("{} bash -c '{command}; echo {END}$?'", host.enter()))?;
+    for (question, answer) in answers.iter().chain([&(END, "")]) {
+        let is_due = |screen: String| screen.contains(question) || screen.contains(END);
+        until(question, TIMEOUT, || is_due(terminal.screen()).then_some(())).with_context(|| terminal.screen())?;
+        if *question != END {
+            terminal.answer(question, answer)?;
+        }
+    }
+    let (_, screen) = terminal.end()?;
+    println!(
+        "# {command}\n{}",
+        if command.contains("apt install") && screen.contains(&format!("{END}0")) { "…" } else { &screen }
+    );
+    ensure!(screen.contains(&format!("{END}0")), "{command} failed");
+    Ok(screen)
 }
 
 /// The blocks of commands in README's chapter `Install`, without the indentation.

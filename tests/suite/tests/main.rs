@@ -30,6 +30,7 @@ mod lost_end;
 mod mail;
 mod monitoring_host;
 mod networks;
+mod ordinary_life;
 mod pi;
 mod quorum;
 mod releases;

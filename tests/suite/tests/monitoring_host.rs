@@ -40,8 +40,6 @@ impl Home {
             packages("amd64")?.iter().try_for_each(|package| host.put(package, "/root/dist"))?;
             hosts.push(host);
         }
-        // Alertmanager and `setup` find the address of their machine by it. The switch forwards nothing.
-        hosts[0].shell(&format!("ip route add default via {NETWORK}.1"))?;
         Ok(Home { discord: hosts[0].beside(|| Peer::start(Limits::documented()))?, hosts, switch })
     }
 

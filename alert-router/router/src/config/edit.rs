@@ -9,13 +9,18 @@ use std::ops::Range;
 use gjallarhorn_service::config::parse;
 
 use super::{Config, deprecated};
+use crate::names::DEFAULT_SENDER;
 use crate::targets::setup::scalar;
 
 /// The sections that can be changed, in the order in which they are appended.
 fn sections() -> impl Iterator<Item = &'static str> {
-    let before = ["listen", "external_url", "login", "prometheus", "alertmanagers", "partner", "state_dir", "endpoint"];
-    before.into_iter().chain(Config::KINDS.iter().copied()).chain(["heartbeat"])
+    let servers = ["prometheus", "alertmanagers", "alertmanager_access", "partner"];
+    let before = ["listen", "external_url", "login"].into_iter().chain(servers).chain(["state_dir", "endpoint"]);
+    before.chain(Config::KINDS.iter().copied()).chain(["heartbeat"]).chain(SHARED)
 }
+
+/// The sections of which `setup` writes one key, and a person the others.
+const SHARED: [&str; 2] = ["senders", "timing"];
 
 /// A changed configuration file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -46,7 +51,10 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
             continue;
         }
         let place = find(&edited.text, name).or_else(|| find(&edited.text, deprecated::old_name(name)?));
-        let changed = replace(&edited.text, place.clone(), &before, &wanted);
+        let changed = match place.clone() {
+            Some(place) if SHARED.contains(&name) && before.is_empty() => add_key(&edited.text, place, &wanted),
+            place => replace(&edited.text, place, &before, &wanted),
+        };
         copy(new, &mut reached, name);
         // The last word has the parser: unusual YAML is left to the person.
         match changed.filter(|text| parse::<Config>("", text).is_ok_and(|config| config == reached)) {
@@ -87,6 +95,23 @@ fn replace(text: &str, place: Option<Range<usize>>, before: &str, wanted: &str) 
     }
 }
 
+/// The text with the one key of the section `wanted` added to a person's section.
+fn add_key(text: &str, place: Range<usize>, wanted: &str) -> Option<String> {
+    let (key, section) = (wanted.lines().nth(1)?.trim(), &text[place.clone()]);
+    let mut lines = section.split_inclusive('\n');
+    let head = lines.next()?;
+    let (at, added) = match head.split('#').next()?.find('{') {
+        Some(brace) => (brace + 1, format!("{key}, ")),
+        None => {
+            let first_key = lines.find(|line| !line.trim().is_empty() && !line.trim().starts_with('#'));
+            let indent = first_key.map_or("  ", |line| &line[..line.len() - line.trim_start().len()]);
+            (head.len(), format!("{indent}{key}{}", if head.ends_with("\r\n") { "\r\n" } else { "\n" }))
+        }
+    };
+    let (before, after) = text.split_at(place.start + at);
+    Some(format!("{before}{added}{after}"))
+}
+
 /// The lines of a section: from its key to the last line that belongs to it.
 fn find(text: &str, name: &str) -> Option<Range<usize>> {
     let mut place: Option<Range<usize>> = None;
@@ -111,6 +136,12 @@ fn copy(from: &Config, to: &mut Config, name: &str) {
         "login" => to.login = from.login,
         "prometheus" => to.prometheus.clone_from(&from.prometheus),
         "alertmanagers" => to.alertmanagers.clone_from(&from.alertmanagers),
+        "alertmanager_access" => to.alertmanager_access.clone_from(&from.alertmanager_access),
+        "timing" => to.timing.watchdog_after = from.timing.watchdog_after,
+        "senders" => match from.senders.get(DEFAULT_SENDER) {
+            Some(sender) => drop(to.senders.insert(DEFAULT_SENDER.into(), sender.clone())),
+            None => drop(to.senders.remove(DEFAULT_SENDER)),
+        },
         "partner" => to.partner.clone_from(&from.partner),
         "state_dir" => to.state_dir.clone_from(&from.state_dir),
         "endpoint" => to.endpoint.clone_from(&from.endpoint),
@@ -129,6 +160,16 @@ fn section(config: &Config, name: &str) -> String {
         "prometheus" => url(name, config.prometheus.as_ref()),
         "alertmanagers" if !config.alertmanagers.is_empty() => {
             format!("alertmanagers: [{}]\n", list(&config.alertmanagers))
+        }
+        "alertmanager_access" => config.alertmanager_access.basic_auth.as_ref().map_or_else(String::new, |user| {
+            let (username, file) = (scalar(&user.username), scalar(&user.password_file.to_string()));
+            format!("{name}:\n  basic_auth: {{username: {username}, password_file: {file}}}\n")
+        }),
+        "timing" => {
+            config.timing.watchdog_after.map(|span| format!("timing:\n  watchdog_after: {span}\n")).unwrap_or_default()
+        }
+        "senders" if config.senders.get(DEFAULT_SENDER).is_some_and(|sender| sender.expect_rules) => {
+            format!("senders:\n  {DEFAULT_SENDER}: {{expect_rules: true}}\n")
         }
         "partner" => config.partner.as_ref().map_or_else(String::new, |partner| {
             format!(
@@ -185,7 +226,9 @@ mod tests {
                     discord:\n  phone:\n    webhook_url_file: /d\n    allow_http_loopback: true\n\
                     mail:\n  server:\n    host: localhost\n    port: 2525\n    tls: none\n    username: \"a: b\"\n    password_file: /p\n  \
                     from: \"A <a@b.org>\"\n  to:\n    mail: c@d.org\n\
-                    ntfy:\n  ntfy:\n    topic_url_file: /n\n    allow_http: true\nheartbeat:\n  url_file: /h\n";
+                    ntfy:\n  ntfy:\n    topic_url_file: /n\n    allow_http: true\nheartbeat:\n  url_file: /h\n\
+                    alertmanager_access: {basic_auth: {username: a, password_file: /t}}\n\
+                    timing: {watchdog_after: 90s}\nsenders: {alertmanager: {expect_rules: true}}\n";
         let new = read(text);
         let edited = edit("", &Config::default(), &new);
         assert_eq!(read(&edited.text), new, "{}", edited.text);
@@ -218,6 +261,23 @@ mod tests {
             assert_eq!(edited.left.len(), 1, "{text}");
             assert_eq!(edited.left[0].wanted, "endpoint:\n  bearer_token_files: [/etc/gjallarhorn/token]\n");
             assert_eq!(edited.left[0].line, text.starts_with("endpoint").then_some(1), "{text}");
+        }
+    }
+
+    #[test]
+    fn the_time_of_the_watchdog_is_added_to_a_persons_timing() {
+        for (text, wanted) in [
+            ("", "timing:\n  watchdog_after: 5m\n"),
+            ("timing: {quiet_hours: off} # mine\n", "timing: {watchdog_after: 5m, quiet_hours: off} # mine\n"),
+            ("timing: {}\n", "timing: {watchdog_after: 5m, }\n"),
+            (
+                "timing: # {mine}\r\n\r\n # why\r\n    settle: 0s\r\n",
+                "timing: # {mine}\r\n    watchdog_after: 5m\r\n\r\n # why\r\n    settle: 0s\r\n",
+            ),
+        ] {
+            let (old, mut new) = (read(text), read(text));
+            new.timing.watchdog_after = read("timing: {watchdog_after: 5m}").timing.watchdog_after;
+            assert_eq!(edit(text, &old, &new), Edited { text: wanted.into(), left: Vec::new() });
         }
     }
 

@@ -12,6 +12,7 @@ use std::thread::JoinHandle;
 use anyhow::Result;
 
 use super::mail::Mail;
+use crate::wait::unix_now;
 
 /// What happens to one transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,7 +34,7 @@ pub enum Fault {
 #[derive(Debug, Default)]
 struct Shared {
     script: Mutex<VecDeque<Fault>>,
-    mails: Mutex<Vec<Mail>>,
+    mails: Mutex<Vec<(u64, Mail)>>,
     ending: AtomicBool,
 }
 
@@ -51,7 +52,15 @@ impl Scripted {
     /// # Errors
     /// When no port is free.
     pub fn start() -> Result<Self> {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
+        Self::start_at(Ipv4Addr::LOCALHOST)
+    }
+
+    /// The same on another address.
+    ///
+    /// # Errors
+    /// When this machine does not have it.
+    pub fn start_at(address: Ipv4Addr) -> Result<Self> {
+        let listener = TcpListener::bind((address, 0))?;
         let address = listener.local_addr()?;
         let shared = Arc::new(Shared::default());
         let state = Arc::clone(&shared);
@@ -59,7 +68,7 @@ impl Scripted {
         Ok(Self { shared, address, thread: Some(thread) })
     }
 
-    /// The port on 127.0.0.1.
+    /// Its port.
     #[must_use]
     pub fn port(&self) -> u16 {
         self.address.port()
@@ -73,6 +82,12 @@ impl Scripted {
     /// The mails kept so far.
     #[must_use]
     pub fn mailbox(&self) -> Vec<Mail> {
+        self.arrivals().into_iter().map(|(_, mail)| mail).collect()
+    }
+
+    /// The same, each with the Unix time at which it arrived.
+    #[must_use]
+    pub fn arrivals(&self) -> Vec<(u64, Mail)> {
         self.shared.mails.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 }
@@ -146,7 +161,7 @@ fn take(
         say(code, "scripted")?;
         return Ok(true);
     }
-    shared.mails.lock().unwrap_or_else(PoisonError::into_inner).push(mail);
+    shared.mails.lock().unwrap_or_else(PoisonError::into_inner).push((unix_now(), mail));
     match fault {
         Some(Fault::DropAfterContent) => return Ok(false),
         Some(Fault::StallAfterContent) => {

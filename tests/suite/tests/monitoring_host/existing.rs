@@ -14,7 +14,7 @@ const SHAPES: [&str; 5] = ["nested", "anchors", "file_sd", "comments", "crlf"];
 const SETUP: &str = "gjallarhorn-router setup odin --yes --discord-webhook-url-file /root/url";
 const UNDO: &str = "gjallarhorn-router setup --undo --yes";
 /// Names, links, owners, modes and bytes of all that `setup` may change.
-const FILES: &str = "find /etc/{prometheus,gjallarhorn,grafana,default} /srv/monitoring /var/lib/gjallarhorn-{rules,dashboards} \
+const FILES: &str = "find /etc/{prometheus,gjallarhorn,grafana,default,systemd/system} /srv/monitoring /var/lib/gjallarhorn-{rules,dashboards} \
                      -printf '%p %y %l %u %g %m\\n' -type f -exec md5sum {} + 2>/dev/null | sort";
 
 /// Two hosts with our packages, the first with Debian's servers too.
@@ -136,6 +136,7 @@ fn each_shape(suite: &str) -> Result<()> {
         // The files must be readable by the servers whatever the umask is.
         let said =
             home.says(&format!("umask 077; {SETUP}"), 0, &["4/5 delivered to phone", "The setup is complete"])?;
+        ensure!(said.contains("lets other machines silence and send alerts"), "the open Alertmanager is not named");
         ensure!(said.contains("scrapes it already") == (name == "file_sd"), "odin is scraped twice, or not at all");
         ensure!(home.tests_that_rang() == number + 1, "{:#?}", home.discord.messages());
         ensure!(shape.their_alerts()? == shape.alerts, "{:#?} became {:#?}", shape.alerts, shape.their_alerts()?);

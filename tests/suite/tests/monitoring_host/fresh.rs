@@ -2,13 +2,12 @@
 
 use std::time::Duration;
 
-use anyhow::{Context, Result, ensure};
-use gjallarhorn_rig::debian::{Debian, NETWORK, TIMEOUT};
-use gjallarhorn_rig::terminal::Terminal;
-use gjallarhorn_rig::wait::{never, until};
+use anyhow::{Result, ensure};
+use gjallarhorn_rig::debian::NETWORK;
+use gjallarhorn_rig::wait::never;
 
 use super::Home;
-use crate::installed::readme_blocks;
+use crate::installed;
 
 const SCRAPED: &str = "promtool query instant http://127.0.0.1:9090 'up{job=\"gjallarhorn-exporter\"} == 1'";
 
@@ -37,22 +36,7 @@ fn hosts_and_settings_are_changed_later() -> Result<()> {
 
 fn follow_the_readme(suite: &str) -> Result<Home> {
     let home = Home::boot(suite, 4)?;
-    let blocks = readme_blocks()?;
-    let [.., others, first] = &blocks[..] else { anyhow::bail!("README has the commands {blocks:?}") };
-    ensure!(others.len() <= 2 && first.len() <= 2, "more than two commands for a host: {blocks:?}");
-    for host in &home.hosts[1..] {
-        others.iter().try_for_each(|command| types(host, command, &[]).map(drop))?;
-    }
-    types(home.first(), &first[0], &[])?;
-    let url = home.discord.url();
-    let answers =
-        [("URL, token or address", &*url), ("with apt? [Y/n]", ""), ("services? [Y/n]", ""), ("ring? [Y/n]", "")];
-    let screen = types(home.first(), &first[1], &answers)?;
-    ensure!(screen.matches("]: ").count() == answers.len(), "it asked more");
-    ensure!(
-        screen.contains("4/5 delivered to phone") && screen.contains("The setup is complete"),
-        "it did not end well"
-    );
+    let screen = installed::follow_the_readme(&home.hosts, &home.discord.url())?;
     ensure!(!screen.contains(&home.discord.token()), "the secret was shown");
     ensure!(home.tests_that_rang() == 1, "{:#?}", home.discord.messages());
 
@@ -95,26 +79,6 @@ fn settings_outlast_an_upgrade(home: &Home) -> Result<()> {
         Some(alerts.unwrap_or_else(|error| error.to_string())).filter(|alerts| alerts.trim() != "[]")
     };
     never("an alert that is off", Duration::from_secs(45), about_pi_3)
-}
-
-/// Types a command on a terminal and answers its questions. Returns the screen.
-fn types(host: &Debian, command: &str, answers: &[(&str, &str)]) -> Result<String> {
-    const END: &str = "exit code ";
-    let mut terminal = Terminal::start(&format!("{} bash -c '{command}; echo {END}$?'", host.enter()))?;
-    for (question, answer) in answers.iter().chain([&(END, "")]) {
-        let is_due = |screen: String| screen.contains(question) || screen.contains(END);
-        until(question, TIMEOUT, || is_due(terminal.screen()).then_some(())).with_context(|| terminal.screen())?;
-        if *question != END {
-            terminal.answer(question, answer)?;
-        }
-    }
-    let (_, screen) = terminal.end()?;
-    println!(
-        "# {command}\n{}",
-        if command.contains("apt install") && screen.contains(&format!("{END}0")) { "…" } else { &screen }
-    );
-    ensure!(screen.contains(&format!("{END}0")), "{command} failed");
-    Ok(screen)
 }
 
 /// From another machine, with the links of the message.

@@ -23,6 +23,8 @@ pub(super) struct Alertmanager {
     pub(super) figures: Option<Figures>,
     /// `None` if they cannot be read.
     pub(super) silences: Option<Vec<Silence>>,
+    /// It has a cluster, and is its only member.
+    pub(super) is_alone: bool,
 }
 
 /// From its metrics.
@@ -170,6 +172,14 @@ impl Alertmanager {
 #[derive(Deserialize)]
 struct About {
     config: Original,
+    #[serde(default)]
+    cluster: Cluster,
+}
+
+#[derive(Default, Deserialize)]
+struct Cluster {
+    /// With itself. Without a cluster there are none.
+    peers: Option<Vec<IgnoredAny>>,
 }
 
 #[derive(Deserialize)]
@@ -190,6 +200,7 @@ pub(super) async fn ask(server: &Server) -> Result<Alertmanager> {
         watchdogs: server.get("/api/v2/alerts?filter=alertname%3D%22Watchdog%22").await?,
         figures: figures(server).await.ok(),
         silences: server.get("/api/v2/silences").await.ok(),
+        is_alone: about.cluster.peers.is_some_and(|peers| peers.len() == 1),
     })
 }
 

@@ -23,6 +23,9 @@ const PAUSE: Duration = Duration::from_secs(2);
 /// For how many seconds a webhook or a refusal is news.
 const LATELY: u64 = 600;
 
+const NO_CLUSTER: &str = "\
+does not see the other one, so they do not share their silences. Both need the same --cluster.tls-config. Run `setup` on both machines";
+
 /// The programs, as far as their URLs are known.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Chain<'a> {
@@ -51,6 +54,8 @@ impl Chain<'_> {
                 Ok((alertmanager, findings)) => {
                     lacking.extend(alertmanager.own_watchdogs().next().is_none().then_some(url.as_str()));
                     tally.say(&topic, findings);
+                    let is_split = alertmanager.is_alone && urls.len() > 1 && self.config.partner.is_some();
+                    tally.say(&topic, is_split.then(|| Finding::warning(format!("{topic} {NO_CLUSTER}"))));
                 }
                 Err(error) => tally.say(&topic, [error.into()]),
             }

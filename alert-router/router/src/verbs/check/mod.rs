@@ -18,6 +18,7 @@ mod rules;
 mod scrapes;
 mod server;
 mod service_user;
+mod services;
 mod shipped;
 
 #[cfg(test)]
@@ -91,6 +92,11 @@ pub(super) fn mistakes_of_prometheus(config: &Config) -> Result<usize> {
     Ok(tally.failed)
 }
 
+/// Prints what is wrong with the services of this machine.
+pub(super) fn warn_of_services(config: &Config) {
+    Tally::default().say("services", services::look(config));
+}
+
 /// One line for each thing looked at.
 fn look(
     config: &Config,
@@ -108,6 +114,7 @@ fn look(
     if flags.offline {
         return Ok(());
     }
+    tally.say("services", services::look(config));
     runtime::block_on(async {
         for section in config.sections() {
             section.check(credentials).await.into_iter().for_each(|(what, found)| tally.say(&what, [found.into()]));

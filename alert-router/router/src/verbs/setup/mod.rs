@@ -55,8 +55,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
             return WRONG.into();
         }
     };
-    let names_hosts = !flags.hosts.is_empty() || !flags.remove.is_empty() || flags.partner.is_some();
-    let done = match (flags.undo, names_hosts) {
+    let done = match (flags.undo, flags.names_hosts()) {
         (true, true) => {
             print(
                 "--undo takes back everything, so it takes no host. To remove one: sudo gjallarhorn-router setup --remove HOST\n",
@@ -66,6 +65,7 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
         (true, false) if host::is_set_up(&path) => host::undo(&path, &old, flags),
         (true, false) => undo(&path, &old, flags),
         (false, true) => host::set_up(&path, &old, options, flags),
+        (false, false) if host::is_set_up(&path) => mend(&path, &old, options, flags),
         (false, false) => set_up(&path, &old, options, flags),
     };
     match done {
@@ -75,6 +75,23 @@ pub fn run(options: &Options, flags: &SetupOptions) -> ExitCode {
             FAILED.into()
         }
     }
+}
+
+impl SetupOptions {
+    fn names_hosts(&self) -> bool {
+        !self.hosts.is_empty() || !self.remove.is_empty() || self.partner.is_some()
+    }
+}
+
+/// On a monitoring host: first adds what Prometheus and Alertmanager lack, then asks for targets.
+fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
+    let servers_only = SetupOptions { yes: flags.yes, dry_run: flags.dry_run, ..SetupOptions::default() };
+    // A target must be replaceable while the servers are out of order.
+    if let Err(error) = host::set_up(path, old, &Options { listen: Vec::new(), ..options.clone() }, &servers_only) {
+        print(&format!("warning: {error:#}\n"));
+    }
+    let source = Source { path: Some(path.to_owned()).filter(|path| path.exists()), ..Source::default() };
+    set_up(path, &source.read().map_err(|error| anyhow::anyhow!("{error}"))?, options, flags)
 }
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {

@@ -7,9 +7,9 @@ use yaml_serde::Value;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
-use super::network;
 use super::plan::{File, Reader};
 use super::test_alert;
+use super::{network, pair_secrets};
 use crate::alerts::LABEL;
 use crate::terminal::print;
 use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
@@ -20,6 +20,9 @@ const GROUPING: &str =
     "group_by: [alertname, instance, cluster]\ngroup_wait: 10s\ngroup_interval: 1m\nrepeat_interval: 4h";
 /// The alerts that the router cannot be relied on to deliver.
 const ABOUT_ROUTER: &str = "matchers: ['alertname=~\"RouterDown|AlertmanagerNotSending\"']";
+
+/// The comment of the route that only Debian's unchanged example gets. Records have it.
+pub(super) const REPLACES_EXAMPLE: &str = "all other alerts, instead of mails to example.org";
 
 /// The configuration of Alertmanager while it is changed.
 #[derive(Debug)]
@@ -47,7 +50,7 @@ impl<'a> Configuration<'a> {
 
     /// Adds the receiver for the router at `HOST:PORT`, unless there is one. Returns the file with the token, if it is ours.
     pub(super) fn send_to(&mut self, router: &str, token: &str) -> Result<Option<File>> {
-        let path = self.daemon.beside("gjallarhorn-token");
+        let path = self.daemon.beside(pair_secrets::TOKEN);
         let name = path.display().to_string();
         let file =
             File::secret(&path, Reader::Alertmanager, "Alertmanager's copy of the token", token, self.daemon.group)?;
@@ -84,10 +87,19 @@ impl<'a> Configuration<'a> {
         self.file.edit(Edit::new(action, &path, webhook(&other.router, token), why))
     }
 
+    /// Whether it repeats the Watchdog alert every minute, or will once [`Configuration::route`] has added the routes.
+    pub(super) fn will_repeat_watchdog(&self) -> bool {
+        self.lacks_route() || repeats_watchdog(&self.tree["route"])
+    }
+
+    fn lacks_route(&self) -> bool {
+        self.tree["route"]["receiver"] != RECEIVER && !has_own_route(&self.tree["route"])
+    }
+
     /// Adds the routes, unless our alerts have one or all alerts go to the router.
     pub(super) fn route(&mut self) -> Result<()> {
         let root = self.tree["route"]["receiver"].as_str().unwrap_or_default().to_owned();
-        if root == RECEIVER || has_own_route(&self.tree["route"]) {
+        if !self.lacks_route() {
             return Ok(());
         }
         // Debian's example sends everything to example.org.
@@ -116,12 +128,7 @@ impl<'a> Configuration<'a> {
         )?;
         if is_example {
             let rest = format!("receiver: {RECEIVER}\n{GROUPING}");
-            self.file.edit(Edit::new(
-                Action::Append,
-                "route.routes",
-                rest,
-                "all other alerts, instead of mails to example.org",
-            ))?;
+            self.file.edit(Edit::new(Action::Append, "route.routes", rest, REPLACES_EXAMPLE))?;
         }
         Ok(())
     }
@@ -166,7 +173,18 @@ fn labels(matchers: &str) -> impl Iterator<Item = &str> {
     parts.filter_map(|part| Some(part.split_once(['=', '!'])?.0.trim_matches([' ', '"'])))
 }
 
+fn matches(route: &Value, name: &str, value: &str) -> bool {
+    texts(&route["matchers"]).any(|matcher| matcher.replace([' ', '"'], "") == format!("{name}={value}"))
+}
+
 fn has_own_route(route: &Value) -> bool {
-    let is_ours = |matcher: &str| matcher.replace([' ', '"'], "") == format!("{}={}", LABEL.0, LABEL.1);
-    texts(&route["matchers"]).any(is_ours) || items(&route["routes"]).iter().any(has_own_route)
+    matches(route, LABEL.0, LABEL.1) || items(&route["routes"]).iter().any(has_own_route)
+}
+
+fn repeats_watchdog(route: &Value) -> bool {
+    let is_often = |inner: &Value| {
+        let group_interval = inner.get("group_interval").unwrap_or(&route["group_interval"]);
+        matches(inner, "alertname", "Watchdog") && inner["repeat_interval"] == "1m" && group_interval == "1m"
+    };
+    items(&route["routes"]).iter().any(|inner| is_often(inner) || repeats_watchdog(inner))
 }

@@ -23,8 +23,6 @@ use crate::verbs::system::{self, Unit, systemctl};
 pub(super) struct Services<'a> {
     /// The router's file.
     pub(super) config_file: &'a Path,
-    /// A configuration with the passwords of Prometheus and Alertmanager.
-    pub(super) config: &'a Config,
 }
 
 /// A change that failed.
@@ -61,23 +59,22 @@ impl Services<'_> {
         Err(Failed { error: anyhow!("{error:#}\nAll files are as they were before."), is_restored: true })
     }
 
+    /// The router's configuration as it is now. It has the passwords of Prometheus and Alertmanager.
+    fn config(self) -> Result<Config> {
+        let path = self.config_file.exists().then(|| self.config_file.to_owned());
+        Source { path, ..Source::default() }.read().map_err(|error| anyhow!("{error}"))
+    }
+
     fn reload(self, reader: Reader) -> Result<()> {
         match reader {
+            Reader::Systemd => systemctl(&["daemon-reload"]).map(drop),
             Reader::Router if self.config_file == DEFAULT_FILE && Unit::find(&[service::UNIT]).is_some() => {
-                let source = Source {
-                    path: self.config_file.exists().then(|| self.config_file.to_owned()),
-                    ..Source::default()
-                };
                 // Several runs in a row must not count as a service that keeps failing.
                 let _ = systemctl(&["reset-failed", service::UNIT]);
-                service::restart(&source.read().map_err(|error| anyhow!("{error}"))?)
+                service::restart(&self.config()?)
             }
-            Reader::AlertmanagerFlags => {
-                let Some(Unit { name, .. }) = Unit::find(ALERTMANAGER.units) else { return Ok(()) };
-                let _ = systemctl(&["reset-failed", name]);
-                systemctl(&["restart", name])?;
-                Daemon::ready(&ALERTMANAGER, self.config).map(|_| print("Alertmanager was restarted\n"))
-            }
+            Reader::PrometheusFlags => self.restart_daemon(&PROMETHEUS),
+            Reader::AlertmanagerFlags => self.restart_daemon(&ALERTMANAGER),
             Reader::Alertmanager => self.reload_daemon(&ALERTMANAGER),
             Reader::Prometheus => self.reload_daemon(&PROMETHEUS),
             Reader::Grafana => match Unit::find(&["grafana-server.service", "grafana.service"]) {
@@ -90,9 +87,16 @@ impl Services<'_> {
         }
     }
 
+    fn restart_daemon(self, program: &'static Program) -> Result<()> {
+        let Some(Unit { name, .. }) = Unit::find(program.units) else { return Ok(()) };
+        let _ = systemctl(&["reset-failed", name]);
+        systemctl(&["restart", name])?;
+        Daemon::ready(program, &self.config()?).map(|_| print(&format!("{} was restarted\n", program.name)))
+    }
+
     fn reload_daemon(self, program: &'static Program) -> Result<()> {
         if Unit::find(program.units).is_some_and(|unit| unit.pid.is_some()) {
-            Daemon::ready(program, self.config)?.reload()?;
+            Daemon::ready(program, &self.config()?)?.reload()?;
             print(&format!("{} has loaded its configuration\n", program.name));
         }
         Ok(())

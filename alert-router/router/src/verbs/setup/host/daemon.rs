@@ -6,15 +6,14 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow, bail};
-use gjallarhorn_service::bounded;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use serde::de::DeserializeOwned;
 use url::Url;
 
-use super::network;
+use super::{network, pair_secrets};
 use crate::config::{Access, Config};
-use crate::verbs::system::{Unit, until};
+use crate::verbs::system::{ALERTMANAGER_UNITS, CommandLine, PROMETHEUS_UNITS, Unit, until};
 
 /// What to read if this machine is not as `setup` needs it.
 pub(super) const BY_HAND: &str =
@@ -39,7 +38,7 @@ pub(super) struct Program {
 
 pub(super) static PROMETHEUS: Program = Program {
     name: "Prometheus",
-    units: &["prometheus.service"],
+    units: PROMETHEUS_UNITS,
     package: "prometheus",
     port: 9090,
     prefix: "prometheus",
@@ -48,7 +47,7 @@ pub(super) static PROMETHEUS: Program = Program {
 
 pub(super) static ALERTMANAGER: Program = Program {
     name: "Alertmanager",
-    units: &["prometheus-alertmanager.service", "alertmanager.service"],
+    units: ALERTMANAGER_UNITS,
     package: "prometheus-alertmanager",
     port: 9093,
     prefix: "alertmanager",
@@ -70,22 +69,19 @@ pub(super) struct Daemon {
     /// Where this machine reaches it.
     pub(super) url: String,
     access: Access,
-    /// Its command line.
-    words: Vec<String>,
+    pub(super) command: CommandLine,
 }
 
 impl Daemon {
     /// The running server, or else the one that Debian's package will be.
     pub(super) fn find(program: &'static Program, config: &Config) -> Daemon {
         let unit = Unit::find(program.units).unwrap_or(Unit { name: program.units[0], pid: None });
-        let process = PathBuf::from(format!("/proc/{}", unit.pid.unwrap_or(0)));
-        let line = bounded::read_text(&process.join("cmdline"), 1 << 20).unwrap_or_default();
-        let words: Vec<String> = line.split('\0').map(str::to_owned).collect();
+        let (process, command) = (unit.process(), unit.command_line());
         let (exe, cwd) = (fs::read_link(process.join("exe")).ok(), fs::read_link(process.join("cwd")).ok());
         let folder = exe.as_deref().and_then(Path::parent).unwrap_or(Path::new("/usr/bin"));
         // Only Debian's builds look in /etc.
         let usual = format!("{}{}.yml", if folder == "/usr/bin" { "/etc/prometheus/" } else { "" }, program.prefix);
-        let file = cwd.unwrap_or_else(|| "/".into()).join(flag(&words, "--config.file").unwrap_or(&usual));
+        let file = cwd.unwrap_or_else(|| "/".into()).join(command.value("--config.file").unwrap_or(&usual));
         let mut check: Vec<String> = program.check.iter().map(|word| (*word).to_owned()).collect();
         if folder.join(&check[0]).exists() {
             check[0] = folder.join(&check[0]).display().to_string();
@@ -95,15 +91,17 @@ impl Daemon {
         } else {
             (&config.alertmanagers[..], &config.alertmanager_access)
         };
-        let found = url(&words, program.port);
+        let found = url(&command, program.port);
         let is_same = |url: &&String| {
             network::address(url)
                 .zip(network::address(&found))
                 .is_some_and(|(one, other)| network::is_same(&one, &other))
         };
-        let url = named.iter().find(is_same).cloned().unwrap_or(found);
+        // The name of this machine does not lead to a server on 127.0.0.1, but TLS may need it.
+        let is_usable = |url: &&String| !command.is_on_loopback() || !url.starts_with("http://");
+        let url = named.iter().filter(is_usable).find(is_same).cloned().unwrap_or(found);
         let group = fs::metadata(&process).map_or(0, |process| process.gid());
-        Daemon { program, unit, file, check, group, url, access: access.clone(), words }
+        Daemon { program, unit, file, check, group, url, access: access.clone(), command }
     }
 
     /// The same, once it answers.
@@ -140,13 +138,8 @@ impl Daemon {
 
     /// Whether the main process of the service is the server itself, which takes the signal to reload.
     fn is_own_process(&self) -> bool {
-        let program = self.words.first().and_then(|path| path.rsplit('/').next());
+        let program = self.command.0.first().and_then(|path| path.rsplit('/').next());
         program.is_some_and(|name| name.contains(self.program.prefix)) && self.file.exists()
-    }
-
-    /// The values of one of its flags.
-    pub(super) fn flags<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
-        flags(&self.words, name)
     }
 
     /// `HOST:PORT`.
@@ -159,9 +152,10 @@ impl Daemon {
         Url::parse(&self.url).map(|url| url.path().trim_end_matches('/').to_owned()).unwrap_or_default()
     }
 
-    /// Whether it answers everybody, without TLS.
+    /// Whether it has no TLS, and no password but the one that `setup` gives a pair.
     pub(super) fn is_plain(&self) -> bool {
-        self.url.starts_with("http://") && self.access.secret_files().next().is_none()
+        let is_known = self.access.secret_files().next().is_none() || pair_secrets::is_used(&self.access);
+        self.url.starts_with("http://") && is_known
     }
 
     /// A file beside its configuration.
@@ -207,26 +201,14 @@ impl Daemon {
     }
 }
 
-/// The values of `--flag=VALUE` and `--flag VALUE`.
-fn flags<'a>(words: &'a [String], name: &'a str) -> impl Iterator<Item = &'a str> {
-    words.iter().enumerate().filter_map(move |(at, word)| match word.strip_prefix(name)? {
-        "" => words.get(at + 1).map(String::as_str),
-        rest => rest.strip_prefix('='),
-    })
-}
-
-fn flag<'a>(words: &'a [String], name: &'a str) -> Option<&'a str> {
-    flags(words, name).next()
-}
-
 /// The URL that follows from the flags.
-fn url(words: &[String], port: u16) -> String {
+fn url(command: &CommandLine, port: u16) -> String {
     let usual = format!(":{port}");
-    let listen = flag(words, "--web.listen-address").unwrap_or(&usual);
+    let listen = command.value("--web.listen-address").unwrap_or(&usual);
     let (host, port) = listen.rsplit_once(':').unwrap_or_default();
     let host = if matches!(host, "" | "0.0.0.0" | "[::]") { "127.0.0.1" } else { host };
-    let external = flag(words, "--web.external-url").and_then(|url| Url::parse(url).ok());
-    let path = flag(words, "--web.route-prefix").or(external.as_ref().map(Url::path)).unwrap_or_default();
+    let external = command.value("--web.external-url").and_then(|url| Url::parse(url).ok());
+    let path = command.value("--web.route-prefix").or(external.as_ref().map(Url::path)).unwrap_or_default();
     format!("http://{host}:{port}/{}", path.trim_matches('/')).trim_end_matches('/').to_owned()
 }
 
@@ -242,7 +224,7 @@ mod tests {
             ("--web.listen-address [::1]:1 --web.external-url https://a/b/", "http://[::1]:1/b"),
             ("--web.external-url=https://a/b --web.route-prefix=/", "http://127.0.0.1:9090"),
         ] {
-            assert_eq!(url(&flags.split(' ').map(str::to_owned).collect::<Vec<_>>(), 9090), wanted);
+            assert_eq!(url(&CommandLine(flags.split(' ').map(str::to_owned).collect()), 9090), wanted);
         }
     }
 }

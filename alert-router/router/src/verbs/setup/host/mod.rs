@@ -1,8 +1,8 @@
 //! `setup HOST...`: makes this machine the one that monitors these hosts.
 //!
 //! 1. [`hosts`] asks their exporters, [`router`] asks for a target, and [`packages`] offers what is missing.
-//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`cluster`] and [`grafana`] plan the files ([`plan`]) for the servers that [`daemon`] finds.
-//!    What is there already is left alone, so a second run completes a killed one.
+//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and [`grafana`] plan the files ([`plan`]) for the
+//!    servers that [`daemon`] finds. What is there already is left alone, so a second run completes a killed one.
 //! 3. [`show`] prints the changes, [`record`] notes them for [`undo`], and [`apply`] makes them.
 //! 4. [`test_alert`] proves the way to the phone, and [`report`] the way from the hosts.
 //!
@@ -10,12 +10,16 @@
 
 mod alertmanager;
 mod apply;
+mod boot;
 mod cluster;
 mod daemon;
+mod flags;
 mod grafana;
 mod hosts;
+mod listen;
 mod network;
 mod packages;
+mod pair_secrets;
 mod plan;
 mod prometheus;
 mod record;
@@ -37,6 +41,7 @@ use crate::alerts;
 use crate::config::Config;
 use crate::serve::reload::DEFAULT_FILE;
 use crate::terminal::print;
+use crate::verbs::check;
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::system::Unit;
 use daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
@@ -56,7 +61,7 @@ pub(super) fn undo(config_file: &Path, config: &Config, flags: &SetupOptions) ->
     undo::run(config_file, config, flags)
 }
 
-/// Sets it up, or changes its hosts.
+/// Sets it up, or changes its hosts. Without hosts, it only adds what is missing.
 pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
     let has_service = config_file == DEFAULT_FILE && Unit::find(&[service::UNIT]).is_some();
     ensure!(
@@ -90,9 +95,13 @@ pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags:
         _ => Daemon::ready(program, old),
     };
     let (prometheus, alertmanager) = (&find(&PROMETHEUS)?, &find(&ALERTMANAGER)?);
-    router::connect(&mut new, prometheus, alertmanager);
+    router::connect(&mut new, prometheus, alertmanager)?;
     let run = Run { config_file, old, new: &new, options, flags, prometheus, alertmanager, hosts: &hosts, is_first };
-    let files = run.plan(&setup, rules, missing.has_prometheus()).context("no file was changed")?;
+    let files = run.plan(&setup, rules, &record, missing.has_prometheus()).context("no file was changed")?;
+    if files.is_empty() && record.is_loaded && !flags.names_hosts() {
+        check::warn_of_services(&new);
+        return Ok(());
+    }
     let is_applied = run.apply(&files, &mut record);
     if !installed.is_empty() && !matches!(is_applied, Ok(true)) {
         print(&format!("These packages stay installed: {}\n", installed.join(" ")));

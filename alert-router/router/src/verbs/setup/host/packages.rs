@@ -5,18 +5,20 @@ use std::path::Path;
 use anyhow::{Result, bail};
 
 use super::daemon::{ALERTMANAGER, BY_HAND, PROMETHEUS};
-use super::network;
+use super::{listen, network};
 use crate::config::{Access, Config};
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
-use crate::verbs::system::{Unit, run, systemctl};
+use crate::verbs::setup::service;
+use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl};
 
-const NODE_EXPORTER: &str = "prometheus-node-exporter";
+pub(super) const NODE_EXPORTER: &str = "prometheus-node-exporter";
 
 /// What is missing.
 #[derive(Debug, Default)]
 pub(super) struct Missing {
     packages: Vec<&'static str>,
+    /// Services that do not run, or would not after a reboot.
     stopped: Vec<&'static str>,
 }
 
@@ -36,7 +38,7 @@ impl Missing {
                 bail!("nothing was changed: router.yaml names the {name} of another machine. {BY_HAND}");
             }
             match Unit::find(program.units) {
-                Some(Unit { pid: Some(_), .. }) => {}
+                Some(unit) if unit.pid.is_some() => missing.stopped.extend(unit.is_disabled().then_some(unit.name)),
                 _ if answers(program.port, "/-/healthy") => bail!(
                     "nothing was changed: port {} is in use, but not by {}. If that is a {name} in a container, its files are not \
                      known here. {BY_HAND}",
@@ -54,8 +56,8 @@ impl Missing {
                 missing.packages.join(" and ")
             );
         }
-        let units = ["prometheus-node-exporter.service", "node_exporter.service", "node-exporter.service"];
-        if offers_all && has_apt && Unit::find(&units).is_none() && !answers(9100, "/") {
+        missing.stopped.extend(Unit::find(&[service::UNIT]).filter(|unit| unit.is_disabled()).map(|unit| unit.name));
+        if offers_all && has_apt && Unit::find(NODE_EXPORTER_UNITS).is_none() && !answers(9100, "/") {
             missing.packages.push(NODE_EXPORTER);
         }
         Ok(missing)
@@ -87,6 +89,7 @@ impl Missing {
         }
         if !self.packages.is_empty() {
             print(&format!("Installing {}. This takes a minute or two.\n", self.packages.join(", ")));
+            self.packages.iter().try_for_each(|package| listen::before_install(package))?;
             // A third party's source that is out of order does not matter.
             let _ = run(600, &["apt-get", "update"]);
             // What they recommend includes ipmitool, whose service fails on a machine without IPMI.
@@ -94,6 +97,8 @@ impl Missing {
                 ["-o", "DPkg::Lock::Timeout=300", "-o", "DPkg::Options::=--force-confold", "--no-install-recommends"];
             run(3600, &[&["apt-get", "install", "--yes"], &options[..], &self.packages].concat())?;
         }
+        // systemd refuses to start a service that has just failed too often.
+        self.stopped.iter().for_each(|unit| drop(systemctl(&["reset-failed", unit])));
         let units = self.packages.iter().chain(&self.stopped).copied();
         systemctl(&["enable", "--now"].into_iter().chain(units).collect::<Vec<_>>())?;
         Ok(&self.packages)

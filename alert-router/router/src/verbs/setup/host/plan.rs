@@ -24,8 +24,10 @@ pub(super) enum Kind {
 /// Who must read a file again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Reader {
+    Systemd,
     Router,
-    /// Alertmanager, which reads its flags only at a start.
+    /// The servers read their flags only at a start.
+    PrometheusFlags,
     AlertmanagerFlags,
     Alertmanager,
     Prometheus,

@@ -3,20 +3,23 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use serde::Deserialize;
 use yaml_serde::Value;
 
 use super::daemon::Daemon;
-use super::network;
 use super::plan::{File, Kind, Reader};
-use super::targets::{List, Targets};
+use super::targets::{ALERTMANAGERS, List, Targets};
+use super::{network, pair_secrets};
 use crate::alerts::{self, FOLDER};
 use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
 use crate::verbs::system::{hostname, until};
 
 /// The rules of the exporter's package, which have no settings.
 const PACKAGED: &str = "/usr/share/gjallarhorn-exporter/rules";
+
+/// The comment of the lines that only a Prometheus gets that `setup` has installed. Records have it.
+pub(super) const NAMES_MACHINE: &str = "messages begin with this name";
 
 /// How many seconds it may take to discover something.
 const DISCOVERY: u64 = 12;
@@ -60,13 +63,15 @@ pub(super) struct Configuration<'a> {
     pub(super) file: File,
     /// As it was.
     tree: Value,
+    /// Whether the Alertmanagers get the password of a pair.
+    has_password: bool,
 }
 
 impl<'a> Configuration<'a> {
     pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
         let file = File::shared(&daemon.file, Reader::Prometheus, &daemon.check)?;
         let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
-        Ok(Configuration { daemon, file, tree })
+        Ok(Configuration { daemon, file, tree, has_password: false })
     }
 
     /// Nothing if it is not installed yet.
@@ -141,8 +146,9 @@ impl<'a> Configuration<'a> {
                 .is_some_and(|seconds: u32| seconds <= 120);
         // The rules need a sample every two minutes.
         let interval = if is_often { "" } else { "\nscrape_interval: 1m" };
+        let password = if list.job == ALERTMANAGERS { self.password() } else { String::new() };
         let job = format!(
-            "job_name: {name}{interval}\nfile_sd_configs:\n  - files: [{}]",
+            "job_name: {name}{interval}{password}\nfile_sd_configs:\n  - files: [{}]",
             quoted(&list.path.display().to_string())
         );
         self.file.edit(Edit::new(Action::Append, "scrape_configs", job, list.about).known_by("job_name"))
@@ -165,8 +171,44 @@ impl<'a> Configuration<'a> {
     /// Makes it send them there too. `path` is what precedes the paths of that API.
     pub(super) fn send_to(&mut self, address: &str, path: &str, why: &str) -> Result<()> {
         let prefix = if path.is_empty() { String::new() } else { format!("\npath_prefix: {}", quoted(path)) };
-        let item = format!("static_configs:\n  - targets: [{}]{prefix}", quoted(address));
+        let item = format!("static_configs:\n  - targets: [{}]{prefix}{}", quoted(address), self.password());
         self.file.edit(Edit::new(Action::Append, "alerting.alertmanagers", item, why))
+    }
+
+    /// Gives the password of the pair to the Alertmanagers at these addresses: to those in the file, and to those that are added.
+    ///
+    /// # Errors
+    /// An item of the file has one of them together with another server, which must not get the password.
+    pub(super) fn use_password(&mut self, addresses: [&str; 2]) -> Result<()> {
+        self.has_password = true;
+        let is_of_pair = |target: &str| addresses.iter().any(|address| network::is_same(address, target));
+        for item in items(&self.tree["alerting"]["alertmanagers"]) {
+            if !static_targets(item).any(is_of_pair) || !item["basic_auth"].is_null() {
+                continue;
+            }
+            ensure!(
+                static_targets(item).all(is_of_pair),
+                "give {} an item of their own in `alerting.alertmanagers`, and run this again",
+                addresses.join(" and ")
+            );
+            let old = yaml_serde::to_string(item)?.trim_end().to_owned();
+            let new = format!("{old}{}", self.password());
+            self.file.edit(Edit::new(
+                Action::Append,
+                "alerting.alertmanagers",
+                new,
+                "with the password of the pair",
+            ))?;
+            self.file.edit(Edit::new(Action::Remove, "alerting.alertmanagers", old, "put back by --undo"))?;
+        }
+        Ok(())
+    }
+
+    /// A further line of an item that leads to an Alertmanager; empty without a password.
+    fn password(&self) -> String {
+        let file = quoted(&self.daemon.beside(pair_secrets::TOKEN).display().to_string());
+        let line = format!("\nbasic_auth: {{username: {}, password_file: {file}}}", pair_secrets::USER);
+        if self.has_password { line } else { String::new() }
     }
 
     /// Messages about Debian's two jobs would begin with "localhost". Only for a new Prometheus, because it renames their series.
@@ -177,7 +219,7 @@ impl<'a> Configuration<'a> {
                 matches!(static_targets(job).collect::<Vec<_>>()[..], ["localhost:9090" | "localhost:9100"]);
             if is_debians && job["relabel_configs"].is_null() {
                 let path = format!("scrape_configs.{number}.relabel_configs");
-                self.file.edit(Edit::new(Action::Append, &path, &rule, "messages begin with this name"))?;
+                self.file.edit(Edit::new(Action::Append, &path, &rule, NAMES_MACHINE))?;
             }
         }
         Ok(())

@@ -90,6 +90,11 @@ impl Record {
         disk::replace(path, &serde_json::to_string_pretty(self)?, Rights::ROOT)
     }
 
+    /// Whether a run has added an item with this comment to somebody's file.
+    pub(super) fn has_edit(&self, comment: &str) -> bool {
+        self.files.iter().flat_map(|entry| &entry.edits).any(|edit| edit.comment() == comment)
+    }
+
     /// Notes a change before it is made.
     pub(super) fn note(&mut self, file: &File) -> Result<()> {
         for folder in disk::missing_folders(&file.path) {

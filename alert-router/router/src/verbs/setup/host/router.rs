@@ -3,13 +3,15 @@
 use std::path::Path;
 
 use anyhow::{Context, Result};
+use gjallarhorn_service::config::Span;
 use gjallarhorn_service::secret::{Secret, environment};
 
 use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon};
-use super::network;
 use super::plan::{File, Kind, Reader};
-use crate::config::Config;
+use super::{alertmanager, network, pair_secrets};
+use crate::config::{Access, Config, Sender};
+use crate::names::DEFAULT_SENDER;
 use crate::pages::access::{is_open, is_reachable};
 use crate::targets::setup::Setup;
 use crate::verbs::cli::{Options, SetupOptions};
@@ -18,6 +20,9 @@ use crate::verbs::setup::disk::Rights;
 use crate::verbs::setup::files::{self, Change};
 use crate::verbs::setup::{first_target, partner, questions};
 use crate::verbs::system::hostname;
+
+/// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or two minutes.
+const WATCHDOG_AFTER: u64 = 5 * 60;
 
 /// The new configuration, and its new secrets. Asks only if there is no target at all.
 pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<(Config, Setup)> {
@@ -47,9 +52,18 @@ pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOpt
     Ok((new, setup))
 }
 
-/// Tells the router where the servers are.
-pub(super) fn connect(config: &mut Config, prometheus: &Daemon, alertmanager: &Daemon) {
+/// Tells the router where the servers are, and what to expect of them.
+pub(super) fn connect(config: &mut Config, prometheus: &Daemon, alertmanager: &Daemon) -> Result<()> {
+    if alertmanager::Configuration::read(alertmanager)?.will_repeat_watchdog() {
+        config.timing.watchdog_after.get_or_insert(Span::seconds(WATCHDOG_AFTER));
+        config.senders.entry(DEFAULT_SENDER.into()).or_insert(Sender { expect_rules: true, ..Sender::default() });
+    }
     config.prometheus = Some(prometheus.url.clone());
+    let is_other_name = |url: &String| {
+        *url != alertmanager.url
+            && network::address(url).is_some_and(|one| network::is_same(&one, &alertmanager.address()))
+    };
+    config.alertmanagers.retain(|url| !is_other_name(url));
     if !config.alertmanagers.contains(&alertmanager.url) {
         config.alertmanagers.insert(0, alertmanager.url.clone());
     }
@@ -58,6 +72,10 @@ pub(super) fn connect(config: &mut Config, prometheus: &Daemon, alertmanager: &D
     };
     let other = Other::of(config).map(|other| other.address(ALERTMANAGER.port)).filter(|address| !is_named(address));
     config.alertmanagers.extend(other.map(|address| format!("http://{address}")));
+    if Other::of(config).is_some() && config.alertmanager_access == Access::default() {
+        config.alertmanager_access = pair_secrets::access(config);
+    }
+    Ok(())
 }
 
 /// The router's files, and the token that Alertmanager needs.

@@ -15,7 +15,7 @@ use super::plan::{File, Reader};
 use super::record::{self, Record};
 use super::targets::Targets;
 use super::test_alert::{self, Test};
-use super::{alertmanager, grafana, prometheus, report, router, show};
+use super::{alertmanager, boot, grafana, listen, pair_secrets, prometheus, report, router, show};
 use crate::config::Config;
 use crate::targets::setup::Setup;
 use crate::terminal::{ask_yes, print};
@@ -40,7 +40,13 @@ pub(super) struct Run<'a> {
 
 impl Run<'_> {
     /// The files that are not as they should be, in the order of writing.
-    pub(super) fn plan(self, setup: &Setup, rules: Vec<File>, is_new_prometheus: bool) -> Result<Vec<File>> {
+    pub(super) fn plan(
+        self,
+        setup: &Setup,
+        rules: Vec<File>,
+        record: &Record,
+        is_new_prometheus: bool,
+    ) -> Result<Vec<File>> {
         let (mut files, token) = router::files(self.config_file, self.old, self.new, setup)?;
         let router = &local::address(self.new);
         let mut scraping = prometheus::Configuration::read(self.prometheus)?;
@@ -57,6 +63,12 @@ impl Run<'_> {
         let other = Other::of(self.new);
         other.iter().for_each(|other| targets.add_other(other));
         self.flags.remove.iter().try_for_each(|host| targets.remove(host))?;
+        if pair_secrets::is_used(&self.new.alertmanager_access) {
+            targets.use_password();
+            let partner = other.as_ref().map(|other| other.address(ALERTMANAGER.port)).unwrap_or_default();
+            scraping.use_password([&self.alertmanager.address(), &partner])?;
+            files.extend(pair_secrets::passwords(self.prometheus, self.alertmanager, token.reveal())?);
+        }
 
         let web = WebConfig::find(self.options.web_config.as_deref())?;
         let is_wired = routing.has_receiver() && (targets.router.is_empty() || scraping.scrapes(&targets.router));
@@ -82,8 +94,10 @@ impl Run<'_> {
         files.extend(routing.send_to(router, token.reveal())?);
         if let Some(other) = &other {
             routing.send_to_other(other)?;
-            files.extend(other.flags(self.alertmanager)?);
+            files.extend(pair_secrets::certificates(self.alertmanager, token.reveal())?);
         }
+        files.extend(listen::files(self.prometheus, self.alertmanager, self.new, record)?);
+        files.extend([boot::drop_in(self.prometheus)?, boot::drop_in(self.alertmanager)?]);
 
         for file in [&routing.file, &scraping.file].into_iter().filter(|file| file.old.is_some() && file.is_needed()) {
             ensure!(
@@ -100,6 +114,9 @@ impl Run<'_> {
         files.extend(grafana::files(self.prometheus, self.new.external_url.as_deref())?);
         files.retain(File::is_needed);
         files.sort_by_key(|file| (file.kind, file.reader));
+        // On Debian both servers read the same copy of the token.
+        let mut paths = BTreeSet::new();
+        files.retain(|file| paths.insert(file.path.clone()));
         Ok(files)
     }
 
@@ -151,10 +168,11 @@ impl Run<'_> {
         }
         let (path, before) = (record::path(self.config_file), record.clone());
         files.iter().try_for_each(|file| record.note(file))?;
-        record.is_proven &= readers.iter().all(|reader| matches!(reader, Reader::Discovery | Reader::Grafana));
+        record.is_proven &=
+            readers.iter().all(|reader| matches!(reader, Reader::Systemd | Reader::Discovery | Reader::Grafana));
         record.is_loaded = false;
         record.store(&path)?;
-        if let Err(failed) = (Services { config_file: self.config_file, config: self.new }).change(files, &readers) {
+        if let Err(failed) = (Services { config_file: self.config_file }).change(files, &readers) {
             if failed.is_restored {
                 record.folders[before.folders.len()..].iter().rev().for_each(|folder| drop(fs::remove_dir(folder)));
                 before.store(&path)?;
@@ -174,7 +192,8 @@ impl Run<'_> {
         let stays = "The configuration stays. Run the same command to try again, or take it back: sudo gjallarhorn-router setup --undo";
         let is_tested = !record.is_proven || files.is_empty();
         if is_tested {
-            let tested = Test::run(self.prometheus, self.alertmanager, self.new);
+            // It may have got a password.
+            let tested = Test::run(self.prometheus, &Daemon::find(&ALERTMANAGER, self.new), self.new);
             record.is_proven = tested.is_ok();
             record.store(&record::path(self.config_file))?;
             tested.map_err(|error| anyhow::anyhow!("the test alert failed: {error:#}\n{stays}"))?;
@@ -189,6 +208,7 @@ impl Run<'_> {
         // Until the standby is set up, it cannot be scraped.
         let standby = Other::of(self.new).filter(|other| !other.is_primary && self.flags.partner.is_some());
         let mistakes = if standby.is_some() { 0 } else { check::mistakes_of_prometheus(self.new)? };
+        check::warn_of_services(self.new);
         if !self.flags.yes && !self.new.discord.is_empty() && !ask_yes("Did your phone ring?", true).unwrap_or(true) {
             print(questions::DID_NOT_RING);
         }

@@ -21,6 +21,8 @@ const HEADER: &str =
 /// The rules find these jobs by their names.
 pub(super) const EXPORTERS: &str = "gjallarhorn-exporter";
 pub(super) const ROUTER: &str = "gjallarhorn-router";
+/// The job that has the password of a pair.
+pub(super) const ALERTMANAGERS: &str = "gjallarhorn-alertmanagers";
 const NODE: &str = "node";
 
 /// An item of a list.
@@ -101,6 +103,7 @@ pub(super) struct Targets {
     pub(super) exporters: List,
     pub(super) router: List,
     pub(super) others: List,
+    alertmanagers: List,
     /// What somebody's own jobs scrape: job and address.
     pub(super) foreign: Vec<(String, String)>,
 }
@@ -112,12 +115,24 @@ impl Targets {
             exporters: List::read(&folder, "hosts.yml", EXPORTERS, "the hosts")?,
             router: List::read(&folder, "router.yml", ROUTER, "the router")?,
             others: List::read(&folder, "others.yml", "gjallarhorn-others", "Alertmanager and node_exporters")?,
+            alertmanagers: List::read(&folder, "alertmanagers.yml", ALERTMANAGERS, "the Alertmanagers of the pair")?,
             foreign: Vec::new(),
         })
     }
 
-    pub(super) fn lists(&self) -> [&List; 3] {
-        [&self.exporters, &self.router, &self.others]
+    pub(super) fn lists(&self) -> [&List; 4] {
+        [&self.exporters, &self.router, &self.others, &self.alertmanagers]
+    }
+
+    /// Moves the Alertmanagers to the list whose job has the password, which no other server must get.
+    pub(super) fn use_password(&mut self) {
+        for group in self.others.groups.extract_if(.., |group| group.label("job") == "alertmanager") {
+            let Some(address) = group.targets.first() else { continue };
+            self.alertmanagers
+                .set("alertmanager", group.label("instance"), address)
+                .labels
+                .extend(group.labels.clone());
+        }
     }
 
     /// The name and the address of each host.

@@ -33,7 +33,7 @@ pub(super) fn run(config_file: &Path, config: &Config, flags: &SetupOptions) -> 
     (record.is_loaded, record.is_proven) = (false, false);
     record.store(&record_file)?;
     let readers: BTreeSet<Reader> = record.files.iter().map(|entry| entry.reader).collect();
-    Services { config_file, config }.change(&files, &readers).map_err(|failed| failed.error)?;
+    Services { config_file }.change(&files, &readers).map_err(|failed| failed.error)?;
     record.files.iter().map(|entry| &entry.path).chain([&record_file]).for_each(|path| disk::remove_drafts(path));
     record.folders.iter().rev().for_each(|folder| drop(fs::remove_dir(folder)));
     disk::remove(&record_file)?;

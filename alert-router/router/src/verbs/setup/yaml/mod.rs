@@ -48,6 +48,10 @@ impl Edit {
         Edit { key: Some(key.to_owned()), ..self }
     }
 
+    pub(super) fn comment(&self) -> &str {
+        &self.comment
+    }
+
     /// The text with this change.
     ///
     /// # Errors

@@ -1,0 +1,136 @@
+//! The services of this machine: whether they come back after a reboot, and what other machines can do with them.
+
+use url::Url;
+
+use super::finding::{Finding, Kind};
+use crate::config::{Config, PartnerRole};
+use crate::names::{is_this_machine, without_port};
+use crate::verbs::system::{ALERTMANAGER_UNITS, CommandLine, NODE_EXPORTER_UNITS, PROMETHEUS_UNITS, Unit, hostname};
+
+const RESTART_ALWAYS: &str = "[Unit]\nStartLimitIntervalSec=0\n[Service]\nRestart=always\nRestartSec=5";
+
+/// Nothing about servers that are on another machine, or no services of systemd.
+pub(super) fn look(config: &Config) -> Vec<Finding> {
+    let has_partner = config.partner.as_ref().is_some_and(|partner| partner.role != PartnerRole::Witness);
+    let prometheus = config.prometheus.iter().find(|url| is_here(url)).and_then(|_| Unit::find(PROMETHEUS_UNITS));
+    let alertmanager =
+        config.alertmanagers.iter().find(|url| is_here(url)).and_then(|_| Unit::find(ALERTMANAGER_UNITS));
+    let router = prometheus.or(alertmanager).and_then(|_| Unit::find(&["gjallarhorn-router.service"]));
+    let mut findings: Vec<Finding> =
+        [router, prometheus, alertmanager].into_iter().flatten().filter_map(disabled).collect();
+    if let Some(unit) = prometheus {
+        findings.extend(stopped(unit));
+        findings.extend(gives_up(unit, "if it fails, such as before its disk is mounted"));
+        // The partner scrapes it.
+        findings.extend(readable(unit, 9090).filter(|_| !has_partner));
+        findings.extend(Unit::find(NODE_EXPORTER_UNITS).and_then(|unit| readable(unit, 9100)));
+    }
+    if let Some(unit) = alertmanager {
+        let command = unit.command_line();
+        findings.extend(stopped(unit));
+        if cluster_address(&command).is_some() {
+            findings.extend(gives_up(unit, "if this machine gets its address late, as with DHCP"));
+        }
+        if unit.pid.is_some() {
+            let changes = [open_api(&command, has_partner), open_cluster(&command)];
+            findings.extend(changes.into_iter().flatten().map(|(what, flag)| with_flag(unit, what, &flag)));
+        }
+    }
+    findings
+}
+
+fn is_here(url: &str) -> bool {
+    let Some(host) = Url::parse(url).ok().and_then(|url| url.host_str().map(str::to_owned)) else { return false };
+    is_this_machine(&host) || host.split('.').next().is_some_and(|name| name.eq_ignore_ascii_case(&hostname()))
+}
+
+fn warning(what: String, change: impl Into<String>) -> Finding {
+    Finding { kind: Kind::Warning, ..Finding::new(what, change) }
+}
+
+fn disabled(unit: Unit) -> Option<Finding> {
+    let what = format!("{} does not start after a reboot. Enable it:", unit.name);
+    unit.is_disabled().then(|| warning(what, format!("sudo systemctl enable {}", unit.name)))
+}
+
+fn stopped(unit: Unit) -> Option<Finding> {
+    let what = format!("{} does not run. See why, and start it:", unit.name);
+    let change = format!("sudo journalctl -u {0} -n 20\nsudo systemctl restart {0}", unit.name);
+    unit.pid.is_none().then(|| warning(what, change))
+}
+
+fn gives_up(unit: Unit, when: &str) -> Option<Finding> {
+    let restarts = matches!(unit.property("Restart")?.as_str(), "always" | "on-failure");
+    let what = format!(
+        "{0} stays dead after a reboot {when}. `sudo gjallarhorn-router setup HOST` corrects that. Or add this with `sudo systemctl edit {0}`:",
+        unit.name
+    );
+    (!restarts || unit.property("StartLimitIntervalUSec")? != "0").then(|| warning(what, RESTART_ALWAYS))
+}
+
+fn with_flag(unit: Unit, what: &str, flag: &str) -> Finding {
+    let place = match unit.name.strip_suffix(".service") {
+        Some(package) if package.starts_with("prometheus") => format!("ARGS in /etc/default/{package}"),
+        _ => "its flags".into(),
+    };
+    warning(format!("{} {what}. Add this to {place}, and restart it:", unit.name), flag)
+}
+
+/// A server that only shows data is left alone once a person has chosen its address.
+fn readable(unit: Unit, port: u16) -> Option<Finding> {
+    let command = unit.command_line();
+    let is_chosen = ["--web.listen-address", "--web.config.file"].iter().any(|flag| command.value(flag).is_some());
+    let what = "shows its data to other machines without a password, which Gjallarhorn does not need";
+    (unit.pid.is_some() && !is_chosen).then(|| with_flag(unit, what, &format!("--web.listen-address=127.0.0.1:{port}")))
+}
+
+/// What others can do through Alertmanager's API, and the flag against it.
+fn open_api(command: &CommandLine, has_partner: bool) -> Option<(&'static str, String)> {
+    if command.is_on_loopback() || command.value("--web.config.file").is_some() {
+        return None;
+    }
+    let what = if has_partner {
+        "lets other machines silence and send alerts without a password. With this address, the next `setup` gives it one"
+    } else {
+        "lets other machines silence and send alerts without a password"
+    };
+    let port = command.value("--web.listen-address").and_then(|address| address.rsplit(':').next());
+    Some((what, format!("--web.listen-address=127.0.0.1:{}", port.unwrap_or("9093"))))
+}
+
+/// The same for its cluster.
+fn open_cluster(command: &CommandLine) -> Option<(&'static str, String)> {
+    if is_this_machine(without_port(cluster_address(command)?)) || command.value("--cluster.tls-config").is_some() {
+        return None;
+    }
+    let flag = match command.value("--cluster.peer") {
+        Some(_) => "--cluster.tls-config=FILE",
+        None => "--cluster.listen-address=",
+    };
+    Some(("lets other machines join its cluster, through which they can silence alerts", flag.into()))
+}
+
+/// `None` if the cluster is switched off.
+fn cluster_address(command: &CommandLine) -> Option<&str> {
+    Some(command.value("--cluster.listen-address").unwrap_or("0.0.0.0:9094")).filter(|address| !address.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_open_port_of_alertmanager_gets_its_flag() {
+        for (flags, wanted) in [
+            ("", "--web.listen-address=127.0.0.1:9093 --cluster.listen-address="),
+            ("--web.listen-address :9193 --cluster.listen-address=", "--web.listen-address=127.0.0.1:9193"),
+            ("--web.listen-address=[::1]:9093 --cluster.peer=a:9094", "--cluster.tls-config=FILE"),
+            ("--web.listen-address=localhost:9093 --cluster.listen-address=127.0.0.1:9094", ""),
+            ("--web.config.file=/a --cluster.tls-config=/b", ""),
+        ] {
+            let command = CommandLine(flags.split(' ').map(str::to_owned).collect());
+            let found = [open_api(&command, false), open_cluster(&command)].into_iter().flatten();
+            assert_eq!(found.map(|(_, flag)| flag).collect::<Vec<_>>().join(" "), wanted, "{flags}");
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! Makes Prometheus and Alertmanager come back after a reboot.
+//!
+//! With Debian's units, systemd gives up after five starts within a few seconds. An Alertmanager with a cluster cannot start before
+//! its machine has an address, and DHCP takes longer than that.
+
+use std::path::Path;
+
+use anyhow::Result;
+
+use super::daemon::Daemon;
+use super::plan::{File, Kind, Reader};
+
+const DROP_IN: &str = "\
+# Written by `gjallarhorn-router setup`: start this server again until it runs, however late the network is.
+[Unit]
+Wants=network-online.target
+After=network-online.target
+StartLimitIntervalSec=0
+
+[Service]
+Restart=always
+RestartSec=5
+";
+
+/// The drop-in for the service of a server. One that is there stays as it is, because a person may have edited it.
+pub(super) fn drop_in(daemon: &Daemon) -> Result<File> {
+    let path = Path::new("/etc/systemd/system").join(format!("{}.d/gjallarhorn.conf", daemon.unit.name));
+    let file = File::new(&path, Kind::Own, Reader::Systemd, "restarts without a limit", None)?;
+    Ok(File { new: file.old.clone().or_else(|| Some(DROP_IN.to_owned())), ..file })
+}

@@ -1,0 +1,69 @@
+//! The Discord and mail servers of the internet, and the lines that a phone shows of what they got.
+
+use std::net::Ipv4Addr;
+
+use anyhow::Result;
+use gjallarhorn_rig::discord::{Limits, Peer};
+use gjallarhorn_rig::smtp::Scripted;
+use gjallarhorn_rig::wait::unix_now;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Target {
+    Discord,
+    Mail,
+}
+
+/// A message, or an edit of one.
+#[derive(Clone, Debug)]
+pub(super) struct Line {
+    /// Unix seconds.
+    pub(super) at: u64,
+    pub(super) target: Target,
+    pub(super) text: String,
+    /// The line with which the message began.
+    pub(super) first: String,
+    /// The rest of the message.
+    pub(super) body: String,
+    pub(super) rang: bool,
+}
+
+#[derive(Debug)]
+pub(super) struct Phone {
+    pub(super) discord: Peer,
+    pub(super) mail: Scripted,
+    started: u64,
+}
+
+impl Phone {
+    pub(super) fn start(address: Ipv4Addr) -> Result<Phone> {
+        let discord = Peer::start_at((address, 0).into(), Limits::documented())?;
+        Ok(Phone { discord, mail: Scripted::start_at(address)?, started: unix_now() })
+    }
+
+    /// All but the tests of `setup`, the oldest first.
+    pub(super) fn lines(&self) -> Vec<Line> {
+        let mut lines = Vec::new();
+        for message in self.discord.messages() {
+            lines.extend(message.versions.iter().enumerate().map(|(number, version)| Line {
+                at: self.started + version.at.as_secs(),
+                target: Target::Discord,
+                text: version.content().to_owned(),
+                first: message.first_content().to_owned(),
+                body: version.body["embeds"].to_string(),
+                rang: number == 0 && message.rang(),
+            }));
+        }
+        for (at, mail) in self.mail.arrivals() {
+            let body = mail.part("text/plain").unwrap_or_default();
+            let text = body.lines().next().unwrap_or_default().to_owned();
+            // A mail about an end or about missing data takes the place of an edit.
+            let rang = text.starts_with(['🔴', '🟠']);
+            lines.push(Line { at, target: Target::Mail, first: text.clone(), text, body, rang });
+        }
+        lines.retain(|line| !line.first.contains('🧪') && !line.first.contains(": test alert"));
+        // The recorded pool gets older, so that is true of it.
+        lines.retain(|line| !line.first.contains("not scrubbed for"));
+        lines.sort_by_key(|line| line.at);
+        lines
+    }
+}
