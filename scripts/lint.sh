@@ -7,6 +7,13 @@ tool() { tests/rig/peers/conda.sh "$@"; }
 cargo fmt --all --check
 cargo clippy --locked --workspace --all-targets --features gjallarhorn-fuzz/libfuzzer -- -D warnings
 tool cargo-deny --locked check licenses sources bans
+# clippy.toml cannot refuse these calls, because it would refuse them in tests too.
+# shellcheck disable=SC2016 # the variables of awk
+git ls-files {alert-router,common,exporters}/'*/src/*.rs' | grep -vE '/(tests?|testing)(/|\.rs$)|^common/rules/src/main.rs$' | xargs -d '\n' awk '
+  FNR == 1 { in_tests = 0 }
+  /^(pub\(.*\) )?mod tests \{/ { in_tests = 1 }
+  !in_tests && /fs::(write|copy)\(|File::create|\.truncate\(true\)/ && !/"\/proc\// { print FILENAME ":" FNR ":" $0; found = 1 }
+  END { exit found }' || fail "These calls can cut a file. Use gjallarhorn_service::whole_file."
 tool ruff check
 tool ruff format --check
 tool ruff check --show-files | grep '\.py$' | grep -vE '/(test_[^/]*|[^/]*_test|conftest)\.py$' |

@@ -231,3 +231,24 @@ fn what_is_no_webhook_address_is_reported_with_the_place_to_copy_it_from() {
     }
     assert!(!words(&checked).contains("channels/1/2"), "{}", words(&checked));
 }
+
+#[test]
+#[ignore = "needs user namespaces"]
+fn rules_that_do_not_all_fit_on_the_disk_change_no_file() {
+    let script = r#"
+        mount -t tmpfs tmpfs /run
+        mount -t tmpfs -o size=4m tmpfs "$2"
+        cd "$2"
+        apply() { "$1" alerts apply --config /dev/null --settings /dev/null rules 2>&1; }
+        apply "$1" | grep 'rule files written'
+        for file in rules/*.yaml; do echo '# of another version' >>"$file"; done
+        cat /dev/zero >filler || truncate -s -100K filler
+        find rules -type f -exec cksum {} + | sort >/run/before
+        apply "$1" | grep 'cannot write to .*rules: No space left'
+        find rules -type f -exec cksum {} + | sort | diff /run/before -"#;
+    let folder = TempDir::new().expect("a folder");
+    let mut command = Command::new("unshare");
+    command.args(["--user", "--map-root-user", "--mount", "--net", "sh", "-euxc", script, "sh"]);
+    let output = command.arg(env!("CARGO_BIN_EXE_gjallarhorn-router")).arg(folder.path()).output().expect("runs");
+    assert!(output.status.success(), "{}", words(&output));
+}

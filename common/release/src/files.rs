@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_service::bounded;
+use gjallarhorn_service::whole_file::{Access, Draft};
 use include_dir::{Dir, include_dir};
 
 /// The rule files, and the folder that each set has in the Debian package.
@@ -79,13 +80,16 @@ impl Destination {
                 path.display()
             );
         }
-        for (path, text) in changed {
-            // Prometheus must never load half a file.
-            let part = path.with_extension("part");
+        let failed = |path: &Path| format!("cannot write {}", path.display());
+        // All drafts come first, so that a full disk does not leave the files of two versions.
+        let mut drafts = Vec::new();
+        for (path, text) in &changed {
             let made = path.parent().map_or(Ok(()), fs::create_dir_all);
-            made.and_then(|()| fs::write(&part, text))
-                .and_then(|()| fs::rename(&part, &path))
-                .with_context(|| format!("cannot write {}", path.display()))?;
+            drafts
+                .push((path, made.and_then(|()| Draft::new(path, text, Access::Usual)).with_context(|| failed(path))?));
+        }
+        for (path, draft) in drafts {
+            draft.commit().with_context(|| failed(path))?;
         }
         Ok(folder.display().to_string())
     }

@@ -103,6 +103,7 @@ pub mod state;
 pub mod systemd;
 pub mod testing;
 pub mod text;
+pub mod whole_file;
 pub mod worker;
 
 use std::sync::{Mutex, MutexGuard, PoisonError};

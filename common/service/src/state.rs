@@ -3,11 +3,8 @@
 //! A file is replaced atomically. If it cannot be parsed, it is renamed and not deleted: the program logs that, starts without
 //! the data, and the user can still look at the file. If a newer version of the program wrote it, the program does not start.
 
-#![expect(clippy::disallowed_methods, reason = "this module writes files, and opens folders to sync them")]
-
-use std::fs::{self, File, OpenOptions};
-use std::io::{self, Write as _};
-use std::os::unix::fs::OpenOptionsExt as _;
+use std::fs;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -17,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::bounded;
 use crate::failure::{Failure, FailureKind, chain};
+use crate::whole_file::{self, Access};
 
 /// The largest state file.
 const LIMIT_BYTES: usize = 4 * 1024 * 1024;
@@ -140,7 +138,7 @@ impl StateFile {
         if is_read_only() {
             return Ok(Loaded::SetAside { kept_as: self.path.clone(), why });
         }
-        let kept_as = self.beside("unreadable");
+        let kept_as = self.path.with_added_extension("unreadable");
         fs::rename(&self.path, &kept_as).map_err(|error| Failure::io("set aside", &self.path, error))?;
         Ok(Loaded::SetAside { kept_as, why })
     }
@@ -179,20 +177,7 @@ impl StateFile {
     fn replace(&self, bytes: &[u8]) -> io::Result<()> {
         let folder = self.path.parent().unwrap_or(Path::new("."));
         fs::create_dir_all(folder)?;
-        let new = self.beside("new");
-        let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&new)?;
-        file.write_all(bytes)?;
-        file.sync_all()?;
-        fs::rename(&new, &self.path)?;
-        // Without this, the old file may be back after a power failure.
-        File::open(folder)?.sync_all()
-    }
-
-    fn beside(&self, ending: &str) -> PathBuf {
-        let mut name = self.path.clone().into_os_string();
-        name.push(".");
-        name.push(ending);
-        name.into()
+        whole_file::replace(&self.path, bytes, Access::Private)
     }
 }
 
@@ -260,9 +245,8 @@ mod tests {
         let file = file(&folder, 1);
         file.store(&1).unwrap();
         assert_eq!(file.store(&"x".repeat(LIMIT_BYTES)).unwrap_err().kind, FailureKind::Oversized);
-        // A folder where the new file would go: fails for root too.
-        std::fs::create_dir(file.beside("new")).unwrap();
-        assert_eq!(file.store(&2).unwrap_err().doing, "store");
         assert_eq!(file.load().unwrap(), Loaded::Found(1));
+        // A file where the folder would go: fails for root too.
+        assert_eq!(StateFile::new(&file.path, "below", 1).store(&2).unwrap_err().doing, "store");
     }
 }

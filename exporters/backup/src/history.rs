@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::whole_file::{Access, DRAFT_ENDING, Draft};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, bounded};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -28,7 +29,7 @@ const MOST_FILES: usize = 10_000;
 const MOST_BYTES: u64 = 4096;
 /// See [`age`].
 const LONGEST_PINGED: Duration = Duration::from_secs(72 * 3600);
-/// The ending of a file that is not whole yet.
+/// How versions up to 0.2 ended the name of a file that is not whole yet.
 const UNFINISHED: &str = ".new";
 
 /// The history of one target.
@@ -79,7 +80,7 @@ impl History {
             Err(failure) if failure.kind == FailureKind::Absent => return Ok(Vec::new()),
             names => names?,
         };
-        let records = names.into_iter().filter(|name| !name.ends_with(UNFINISHED));
+        let records = names.into_iter().filter(|name| !name.ends_with(DRAFT_ENDING) && !name.ends_with(UNFINISHED));
         records.filter_map(|name| self.entry(name).transpose()).collect()
     }
 
@@ -157,16 +158,7 @@ impl History {
     fn create(&self, run: &Run, now: Timestamp) -> io::Result<File> {
         create_folder(&self.folder)?;
         let name = format!("{:010}.{:09}", now.unix.as_secs(), now.unix.subsec_nanos());
-        let (path, new) = (self.folder.join(&name), self.folder.join(name + UNFINISHED));
-        let mut file = OpenOptions::new().write(true).create_new(true).open(&new)?;
-        // Nobody reads the record before it is whole and locked.
-        let written = file
-            .set_permissions(Permissions::from_mode(0o644))
-            .and_then(|()| file.write_all(run.first_lines().as_bytes()))
-            .and_then(|()| file.try_lock().map_err(io::Error::from))
-            .and_then(|()| fs::rename(&new, &path));
-        written.inspect_err(|_| drop(fs::remove_file(&new)))?;
-        Ok(file)
+        Draft::new(&self.folder.join(name), run.first_lines(), Access::Public)?.commit()
     }
 
     fn prune_or_warn(&self) {

@@ -1,6 +1,6 @@
 //! A recording as a `.tar.gz`: writes one, and unpacks one for `--root`.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
 
@@ -24,9 +24,9 @@ const LIMIT_BYTES: usize = 256 * 1024 * 1024;
 /// The most files, links and folders.
 const LIMIT_ENTRIES: usize = 100_000;
 
-/// Writes a recording. The entries have no owner and no time.
-pub(crate) fn write(recording: &Recording, file: File) -> io::Result<()> {
-    let mut archive = Builder::new(GzEncoder::new(file, Compression::default()));
+/// The archive of a recording. The entries have no owner and no time.
+pub(crate) fn pack(recording: &Recording) -> io::Result<Vec<u8>> {
+    let mut archive = Builder::new(GzEncoder::new(Vec::new(), Compression::default()));
     for (path, entry) in recording.entries() {
         let (kind, mode, content) = match &entry {
             Entry::File(content) => (EntryType::Regular, 0o644, content.as_slice()),
@@ -44,7 +44,7 @@ pub(crate) fn write(recording: &Recording, file: File) -> io::Result<()> {
             _ => archive.append_data(&mut header, path, content)?,
         }
     }
-    archive.into_inner()?.finish()?.sync_all()
+    archive.into_inner()?.finish()
 }
 
 /// If `--root` is an archive, unpacks it and changes the options so that neither the configuration nor the state of this machine is

@@ -1,13 +1,13 @@
 //! The folder from which Prometheus loads the rules.
 
-use std::fs::{self, Permissions};
-use std::io::{ErrorKind, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
+use std::fs;
+use std::io::ErrorKind;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, anyhow, bail};
 use gjallarhorn_service::bounded;
+use gjallarhorn_service::whole_file::{self, Access, Draft};
 
 use super::source::{RuleFile, file_name};
 
@@ -15,8 +15,6 @@ use super::source::{RuleFile, file_name};
 pub const FOLDER: &str = "/var/lib/gjallarhorn-rules";
 /// An empty file that says that the rule files beside it are not a person's own.
 const MARK: &str = ".gjallarhorn-alerts";
-/// The folder below it in which new files wait for promtool.
-const NEW: &str = ".gjallarhorn-new";
 
 /// The files that differ in a folder, and the names of ours that are no longer wanted.
 pub(super) fn differences<'a>(folder: &Path, files: &'a [RuleFile]) -> (Vec<&'a RuleFile>, Vec<String>) {
@@ -39,16 +37,7 @@ pub fn write(folder: &Path, files: &[RuleFile], force: bool) -> Result<String> {
     if let Some(path) = lost.find(|path| !is_ours && path.exists()) {
         bail!("{} was not written by this command, so nothing was changed. --force replaces it", path.display());
     }
-    let new = folder.join(NEW);
-    let written = stage(folder, &changed).and_then(|()| validate(&new, &changed)).and_then(|checked| {
-        if folder != Path::new(FOLDER) {
-            fs::write(folder.join(MARK), "")?;
-        }
-        changed.iter().try_for_each(|file| fs::rename(new.join(&file.name), folder.join(&file.name)))?;
-        unwanted.iter().try_for_each(|name| fs::remove_file(folder.join(name)))?;
-        Ok(checked)
-    });
-    let _ = fs::remove_dir_all(&new);
+    let written = replace(folder, &changed, &unwanted);
     let checked = written.map_err(|error| match error.downcast_ref::<std::io::Error>().map(std::io::Error::kind) {
         Some(ErrorKind::PermissionDenied) => {
             anyhow!("no permission to write to {}. Run it with sudo", folder.display())
@@ -69,27 +58,27 @@ pub fn write(folder: &Path, files: &[RuleFile], force: bool) -> Result<String> {
     })
 }
 
-/// Writes the files where Prometheus does not look. It runs as another user, so they are readable whatever the umask is.
-fn stage(folder: &Path, files: &[&RuleFile]) -> Result<()> {
-    let missing: Vec<&Path> = folder.ancestors().take_while(|path| !path.exists()).collect();
-    fs::create_dir_all(folder.join(NEW))?;
-    missing.into_iter().try_for_each(|path| fs::set_permissions(path, Permissions::from_mode(0o755)))?;
-    for RuleFile { name, text } in files {
-        let mut file = fs::File::create(folder.join(NEW).join(name))?;
-        file.write_all(text.as_bytes())?;
-        file.set_permissions(Permissions::from_mode(0o644))?;
-        file.sync_all()?;
+/// Replaces no file before all are on the disk and checked. Prometheus runs as another user, so everybody may read new ones.
+fn replace(folder: &Path, changed: &[&RuleFile], unwanted: &[String]) -> Result<&'static str> {
+    whole_file::create_public_folders(folder)?;
+    let drafts = changed.iter().map(|file| Draft::new(&folder.join(&file.name), &file.text, Access::Public));
+    let drafts = drafts.collect::<Result<Vec<Draft>, _>>()?;
+    let checked = validate(&drafts)?;
+    if folder != Path::new(FOLDER) && !folder.join(MARK).exists() {
+        whole_file::replace(&folder.join(MARK), "", Access::Usual)?;
     }
-    Ok(())
+    drafts.into_iter().try_for_each(|draft| draft.commit().map(drop))?;
+    unwanted.iter().try_for_each(|name| fs::remove_file(folder.join(name)))?;
+    Ok(checked)
 }
 
 /// Has promtool check the files, and returns a line about it.
-fn validate(folder: &Path, files: &[&RuleFile]) -> Result<&'static str> {
-    if files.is_empty() {
+fn validate(drafts: &[Draft]) -> Result<&'static str> {
+    if drafts.is_empty() {
         return Ok("");
     }
     let mut command = limited("promtool");
-    command.args(["check", "rules"]).args(files.iter().map(|file| &file.name)).current_dir(folder);
+    command.args(["check", "rules", "--"]).args(drafts.iter().map(Draft::path));
     match outcome(&mut command).context("promtool refuses the new rules, so nothing was changed")? {
         Some(()) => Ok("promtool accepts the new rules\n"),
         None => Ok("promtool is not installed, so it has not checked the new rules\n"),

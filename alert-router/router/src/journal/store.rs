@@ -5,6 +5,7 @@ use std::time::Duration;
 use std::{fs, io};
 
 use gjallarhorn_engine::CHECKPOINT_VERSION;
+use gjallarhorn_service::whole_file::{Access, Draft};
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, OpenFlags, Transaction};
 
@@ -121,11 +122,14 @@ impl Store {
 
     /// Copies the journal to `journal.db.unreadable`. An older copy is replaced once the new one is complete.
     pub(super) fn keep_copy(&self) -> Result<(), JournalError> {
-        let [part, copy] = ["db.unreadable.part", "db.unreadable"].map(|ending| self.path.with_extension(ending));
-        let _ = fs::remove_file(&part);
-        let copied = self.connection.execute("VACUUM INTO ?", [part.to_string_lossy()]);
-        copied.inspect_err(|_| drop(fs::remove_file(&part)))?;
-        fs::rename(part, copy).map_err(|_| JournalError::ReadOnly)
+        let failed = |error: io::Error| match error.kind() {
+            io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded => JournalError::Full,
+            _ => JournalError::ReadOnly,
+        };
+        // SQLite fills the empty draft, and syncs it.
+        let draft = Draft::new(&self.path.with_extension("db.unreadable"), "", Access::Private).map_err(failed)?;
+        self.connection.execute("VACUUM INTO ?", [draft.path().to_string_lossy()])?;
+        draft.commit().map(drop).map_err(failed)
     }
 
     pub(super) fn transaction(&mut self) -> Result<Transaction<'_>, JournalError> {

@@ -2,15 +2,13 @@
 //!
 //! Opening one changes nothing, because chat programs request links to show a preview. Only the button on its page does.
 
-use std::fs::OpenOptions;
-use std::io::Write as _;
-use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
 
 use anyhow::{Context as _, Result};
 use gjallarhorn_engine::Timestamp;
 use gjallarhorn_service::bounded;
 use gjallarhorn_service::http::{Answer, HeaderValue, header};
+use gjallarhorn_service::whole_file::{self, Access};
 use ring::hmac::{self, HMAC_SHA256};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use subtle::ConstantTimeEq as _;
@@ -37,8 +35,7 @@ impl Key {
         }
         let mut bytes = [0; KEY_BYTES];
         SystemRandom::new().fill(&mut bytes).ok().context("no random numbers for the key of links")?;
-        let file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&path);
-        file.and_then(|mut file| file.write_all(&bytes)).with_context(|| format!("write {}", path.display()))?;
+        whole_file::replace(&path, bytes, Access::Private).with_context(|| format!("write {}", path.display()))?;
         Ok(Key(hmac::Key::new(HMAC_SHA256, &bytes)))
     }
 

@@ -6,11 +6,12 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::SetupError;
+use crate::whole_file::{self, Access};
 
 /// One change of the host.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Writes a file, and creates its folder.
+    /// Writes a file whole, and creates its folder.
     Write(PathBuf, String),
     /// Deletes a file, if it exists.
     Delete(PathBuf),
@@ -46,7 +47,9 @@ impl Step {
         let done = match self {
             Step::Write(path, text) => {
                 let folder = path.parent().unwrap_or(Path::new("/"));
-                fs::create_dir_all(folder).and_then(|()| fs::write(path, text)).map_err(|error| failed(path, error))
+                whole_file::create_public_folders(folder)
+                    .and_then(|()| whole_file::replace(path, text, Access::Public))
+                    .map_err(|error| failed(path, error))
             }
             Step::Delete(path) => match fs::remove_file(path) {
                 Err(error) if error.kind() != ErrorKind::NotFound => Err(failed(path, error)),

@@ -76,6 +76,7 @@ fn only_whole_records_are_read() {
     ended(&history, Event::Backup, 1000, 0);
     for (name, bytes) in [
         ("5.new", &b"started: 2026-12-18T02:30:00Z\nevent: backup\nreported-by: run\n"[..]),
+        ("5.0123abcd.gjallarhorn-new", b"started: 2026-12-18T02:30:00Z\nevent: backup\nreported-by: run\n"),
         ("6", b""),
         ("7", b"\xff"),
     ] {

@@ -1,6 +1,5 @@
 //! `record`: writes what the roles zfs, pi and node read into an archive that `--root` replays.
 
-use std::fs::{self, OpenOptions};
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -9,6 +8,7 @@ use std::time::Duration;
 use anyhow::{Context as _, bail};
 use gjallarhorn_release::VERSION;
 use gjallarhorn_service::recording::Recording;
+use gjallarhorn_service::whole_file::{self, Access};
 use gjallarhorn_service::worker::Worker;
 use gjallarhorn_service::{Failure, FailureKind, runtime};
 
@@ -89,6 +89,9 @@ fn record(role: &'static str, settings: &Settings, paths: &Paths, recording: &Ar
 
 /// Never replaces a file: this often runs as root.
 fn write(recording: &Recording, path: &Path) -> std::io::Result<()> {
-    let file = OpenOptions::new().write(true).create_new(true).open(path)?;
-    archive::write(recording, file).inspect_err(|_| drop(fs::remove_file(path)))
+    let archive = archive::pack(recording)?;
+    if path.symlink_metadata().is_ok() {
+        return Err(nix::errno::Errno::EEXIST.into());
+    }
+    whole_file::replace(path, archive, Access::Usual)
 }

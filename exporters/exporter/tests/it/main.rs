@@ -17,3 +17,4 @@ mod recordings;
 mod run;
 mod running;
 mod service;
+mod writes;

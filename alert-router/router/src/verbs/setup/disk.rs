@@ -1,12 +1,13 @@
 //! Reads and replaces files. A file is always whole, also after a kill or a power cut.
 
-use std::fs::{self, OpenOptions, Permissions};
-use std::io::{self, ErrorKind, Write as _};
-use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 use gjallarhorn_service::bounded;
+use gjallarhorn_service::whole_file::{self, Access};
 
 /// The largest file.
 const LIMIT_BYTES: usize = 16 << 20;
@@ -34,6 +35,10 @@ impl Rights {
     pub(super) fn of(path: &Path) -> Option<Rights> {
         fs::metadata(path).ok().map(|file| Rights { owner: file.uid(), group: file.gid(), mode: file.mode() & 0o777 })
     }
+
+    fn access(self) -> Access {
+        Access::Exactly { owner: self.owner, group: self.group, mode: self.mode }
+    }
 }
 
 /// The text of a file, if there is one.
@@ -46,38 +51,20 @@ pub(super) fn read(path: &Path) -> Result<Option<String>> {
 pub(super) fn replace(path: &Path, text: &str, rights: Rights) -> Result<()> {
     let path = &fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
     let folder = path.parent().context("a file has a folder")?;
-    for missing in missing_folders(path) {
-        // Whatever the umask is.
-        let made = fs::create_dir(&missing).and_then(|()| fs::set_permissions(&missing, Permissions::from_mode(0o755)));
-        made.with_context(|| format!("create {}", missing.display()))?;
-    }
-    let written = write_draft(path, text, rights).and_then(|new| fs::rename(new, path));
-    // The next file may name this one, so it must not get to the disk sooner.
-    let synced = written.and_then(|()| OpenOptions::new().read(true).open(folder)?.sync_all());
-    synced.inspect_err(|_| remove_drafts(path)).with_context(|| format!("write {}", path.display()))
+    whole_file::create_public_folders(folder).with_context(|| format!("create {}", folder.display()))?;
+    whole_file::replace(path, text, rights.access()).with_context(|| format!("write {}", path.display()))
 }
 
 /// Writes the next text of a file beside it, under a name that no pattern such as `*.yaml` matches.
 pub(super) fn write_draft(path: &Path, text: &str, rights: Rights) -> io::Result<PathBuf> {
-    let new = draft(path);
-    let _ = fs::remove_file(&new);
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&new)?;
-    fchown(&file, Some(rights.owner), Some(rights.group))?;
-    file.set_permissions(Permissions::from_mode(rights.mode))?;
-    file.write_all(text.as_bytes())?;
-    file.sync_all()?;
-    Ok(new)
+    whole_file::write_for_check(path, text, rights.access())
 }
 
 /// Deletes what a killed run may have left beside a file.
 pub(super) fn remove_drafts(path: &Path) {
     for path in fs::canonicalize(path).into_iter().chain([path.to_owned()]) {
-        let _ = fs::remove_file(draft(&path));
+        whole_file::remove_drafts(&path);
     }
-}
-
-fn draft(path: &Path) -> PathBuf {
-    path.with_added_extension("gjallarhorn-new")
 }
 
 /// The folders that a file needs and that do not exist, the outermost first.

@@ -5,14 +5,14 @@ mod devices;
 mod merge;
 mod smartctl;
 
-use std::fs::{self, File, Permissions};
-use std::io::{self, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
+use std::fs;
+use std::io;
 use std::path::Path;
 use std::thread;
 
 use gjallarhorn_host::root::Root;
 use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::whole_file::{self, Access};
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 
 use super::config::Config;
@@ -127,12 +127,7 @@ fn read_all(run: &Run<'_>, bays: &Bays, earlier: &[Disk], readings: &mut Reading
 /// Replaces the file in one step. Everybody may read it, as they may read the serial numbers in sysfs.
 fn store(path: &Path, readings: &Readings) -> io::Result<()> {
     fs::create_dir_all(path.parent().unwrap_or(path))?;
-    let new = path.with_extension("json.new");
-    let mut file = File::create(&new)?;
-    file.set_permissions(Permissions::from_mode(0o644))?;
-    file.write_all(&serde_json::to_vec(readings)?)?;
-    file.sync_all()?;
-    fs::rename(new, path)
+    whole_file::replace(path, serde_json::to_vec(readings)?, Access::Public)
 }
 
 /// Such as `Disks: 3 read, 1 asleep`.
