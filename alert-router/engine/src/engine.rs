@@ -11,6 +11,7 @@ use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
+use crate::scrape::{Scrape, ScrapeQuestion};
 use crate::state::{Group, RestoreError, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Webhook};
@@ -188,6 +189,23 @@ impl Engine {
     /// Whether the alert about the partner fires.
     pub fn is_partner_down(&self) -> bool {
         self.state.is_partner_down()
+    }
+
+    /// The event that says whether [`Engine::scrape_questions`] are answered from now on; `None` if that is known. Apply it at each start.
+    pub fn ask_prometheus(&self, is_asked: bool) -> Option<Event> {
+        let learned = Learned { asks_prometheus: Some(is_asked), ..Learned::default() };
+        (self.state.asks_prometheus != is_asked).then(|| Event::Learned { learned: Box::new(learned) })
+    }
+
+    /// The alerts whose end waits for an answer of Prometheus. Ask at once about a new one, and then about twice a minute.
+    pub fn scrape_questions(&self) -> Vec<ScrapeQuestion> {
+        self.state.scrape_questions()
+    }
+
+    /// The event for the answers; `None` if they are the same as the last ones.
+    pub fn scraped(answers: &[(ScrapeQuestion, Scrape)]) -> Option<Event> {
+        let scrapes: Vec<_> = answers.iter().filter_map(|(question, answer)| question.change(*answer)).collect();
+        (!scrapes.is_empty()).then(|| Event::Learned { learned: Box::new(Learned { scrapes, ..Learned::default() }) })
     }
 
     /// When an [`Event::Clock`] will change something; `None` if there is no timer.

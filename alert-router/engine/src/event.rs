@@ -131,9 +131,10 @@ pub enum Event {
         /// Why the last question failed, for people.
         reason: String,
     },
-    /// The partner has sent notifications, or knows of an end or of what a person has done.
+    /// The partner has sent notifications, or knows of an end or of what a person has done. Or Prometheus has said whether scrape targets
+    /// are up.
     Learned {
-        /// What [`crate::Engine::learn`] returned.
+        /// What [`crate::Engine::learn`], [`crate::Engine::ask_prometheus`] or [`crate::Engine::scraped`] returned.
         learned: Box<Learned>,
     },
     /// A timer has expired; see [`crate::Engine::wake_at`].

@@ -1,12 +1,13 @@
-//! What a router has learned from its partner. Only what changes its own state is an event, so the journal holds no copy of the
+//! What a router has learned from its partner or from Prometheus. Only what changes its own state is an event, so the journal holds no copy of the
 //! partner's. Times are by the own clock, unless they are said to be the sender's.
 
 use serde::{Deserialize, Serialize};
 
 use crate::ending::Ending;
-use crate::names::{GroupId, TargetName};
+use crate::names::{AlertRef, GroupId, TargetName};
 use crate::notification::MainMessage;
 use crate::policy::Severity;
+use crate::scrape::Scrape;
 use crate::time::Timestamp;
 
 /// The result of [`crate::Engine::learn`].
@@ -18,6 +19,12 @@ pub struct Learned {
     pub(crate) acknowledged: Vec<(GroupAt, Acknowledgement)>,
     pub(crate) ended: Vec<(GroupAt, End)>,
     pub(crate) told: Vec<(GroupAt, Told)>,
+    /// Whether Prometheus is asked about scrape targets from now on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) asks_prometheus: Option<bool>,
+    /// Its answers that differ from the last ones.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) scrapes: Vec<(AlertRef, Scrape)>,
 }
 
 /// A group as it was when it was compared.

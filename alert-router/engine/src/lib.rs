@@ -101,6 +101,7 @@ pub mod plan;
 pub mod policy;
 mod preview;
 pub mod render;
+mod scrape;
 mod state;
 mod text;
 mod time;
@@ -124,6 +125,7 @@ pub use render::{
     AlertDetails, Attachment, ChatMessage, DiscordMessage, Draft, Embed, Field, FiringGroup, GraphSubject,
     GroupDetails, Importance, Link, MailMessage, PushMessage, Span,
 };
+pub use scrape::{Scrape, ScrapeQuestion};
 pub use state::{CHECKPOINT_VERSION, RestoreError};
 pub use time::{Timestamp, Zone};
 pub use webhook::{Alert, Labels, Limits, ParseError, Status, Webhook, parse};

@@ -20,6 +20,8 @@ mod guards;
 mod hostile;
 #[path = "serve/refused.rs"]
 mod refused;
+#[path = "serve/scrapes.rs"]
+mod scrapes;
 #[path = "serve/unknown.rs"]
 mod unknown;
 

@@ -177,6 +177,8 @@ impl Group {
             alert.inhibition.shift(by_ms);
             let doubt = alert.certainty.as_mut().and_then(|certainty| certainty.doubt.as_mut());
             doubt.into_iter().for_each(|doubt| shift(&mut doubt.noticed_at));
+            let scraped = alert.certainty.as_mut().and_then(|certainty| certainty.scraped.as_mut());
+            scraped.into_iter().for_each(|scraped| shift(&mut scraped.since));
         }
         for delivery in self.delivery_states.values_mut() {
             let times = [&mut delivery.sent_at, &mut delivery.aside_sent_at, &mut delivery.data_sent_at];

@@ -8,7 +8,8 @@ use super::changes::add_to_timeline;
 use crate::decision::DecisionKind;
 use crate::learned::End;
 use crate::names::{AlertKey, GroupId};
-use crate::state::certainty::{Doubt, Ending, Reason};
+use crate::scrape::Scrape;
+use crate::state::certainty::{Doubt, Ending, Reason, Scraped};
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::Evidence;
@@ -27,6 +28,7 @@ pub(super) struct Doubts {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Step {
     Raised(Reason),
+    Scraped(&'static str),
     Shown,
     Cleared { was_shown: bool },
     Ended(Ending, &'static str),
@@ -51,13 +53,28 @@ impl Doubts {
         }
     }
 
-    /// Alertmanager has dropped an alert at `ends_at`, and nothing says when Prometheus last saw its fault.
-    pub(super) fn lose(&mut self, alert: &mut TrackedAlert, ends_at: Timestamp, at: Timestamp) {
+    /// Alertmanager has dropped an alert at `ends_at`, and nothing says when Prometheus last saw its fault. `is_watched` says whether
+    /// that Prometheus has a Watchdog alert.
+    pub(super) fn lose(&mut self, alert: &mut TrackedAlert, ends_at: Timestamp, is_watched: bool, at: Timestamp) {
         if !alert.is_lost() {
             let since = alert.doubt().map_or(last_sent(ends_at).max(alert.started_at()), |known| known.since);
             self.raise(alert, Reason::Lost, since, at);
-            alert.certainty_mut().dropped_at = Some(ends_at);
+            let certainty = alert.certainty_mut();
+            (certainty.dropped_at, certainty.is_unwatched) = (Some(ends_at), !is_watched);
         }
+    }
+
+    /// Prometheus has answered about the scrape target of a lost alert.
+    pub(super) fn scraped(&mut self, alert: &mut TrackedAlert, answer: Scrape, at: Timestamp) {
+        let is_away = matches!(answer, Scrape::Down | Scrape::Gone);
+        let was_away = is_away || alert.scraped().is_some_and(|scraped| scraped.was_away);
+        let certainty = alert.certainty_mut();
+        certainty.scraped = Some(Scraped { answer, since: at, was_away });
+        // The alert has not expired: its rule saw the fault until it ended.
+        if let Some(doubt) = certainty.doubt.as_mut().filter(|doubt| is_away && !doubt.is_shown) {
+            doubt.since = doubt.since.max(certainty.dropped_at.unwrap_or_default());
+        }
+        self.add(Step::Scraped(answer.description()), alert);
     }
 
     /// Prometheus says that it has no data.
@@ -81,6 +98,7 @@ impl Doubts {
         if let Some(doubt) = alert.doubt() {
             let certainty = alert.certainty_mut();
             (certainty.doubt, certainty.dropped_at) = (None, None);
+            (certainty.scraped, certainty.reported_by) = (None, Vec::new());
             self.add(Step::Cleared { was_shown: doubt.is_shown }, alert);
         }
     }
@@ -128,6 +146,7 @@ impl Step {
                 (DecisionKind::NoData, "Alertmanager no longer has it, but Prometheus may only have stopped sending it")
             }
             Self::Raised(Reason::SenderSilent) => (DecisionKind::NoData, "its sender is silent"),
+            Self::Scraped(answer) => (DecisionKind::KeptOpen, answer),
             Self::Shown => (DecisionKind::NoData, "that has lasted for minutes, and messages now say so"),
             Self::Cleared { .. } => (DecisionKind::DataBack, "it is reported again, and the episode goes on"),
             Self::Ended(_, why) => (DecisionKind::Resolved, why),
@@ -137,7 +156,7 @@ impl Step {
     /// What follows the text of the alert in the timeline.
     fn suffix(self) -> Option<String> {
         match self {
-            Self::Raised(_) | Self::Cleared { was_shown: false } => None,
+            Self::Raised(_) | Self::Scraped(_) | Self::Cleared { was_shown: false } => None,
             Self::Shown => Some(" (no data)".to_owned()),
             Self::Cleared { was_shown: true } => Some(" (data is back)".to_owned()),
             Self::Ended(Ending::Recovered, _) => Some(" over".to_owned()),

@@ -8,10 +8,11 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::doubt::Doubts;
+use crate::names::{GroupId, hash_number};
 use crate::state::certainty::{Ending, Reason};
 use crate::state::ended::EndedAlerts;
 use crate::state::heartbeat::{Heartbeats, is_outdated};
-use crate::state::{Group, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
 use crate::webhook::{Alert, Labels, Status};
@@ -28,6 +29,9 @@ pub(super) struct Reading<'a> {
     /// As it was sent.
     sent: &'a Alert,
     verdict: Verdict,
+    /// Its Prometheus has a Watchdog alert.
+    is_watched: bool,
+    replica_id: Option<u64>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -44,19 +48,23 @@ enum Verdict {
 pub(super) struct Reader<'a> {
     firing: BTreeMap<&'a str, &'a TrackedAlert>,
     heartbeats: &'a Heartbeats,
+    asks_prometheus: bool,
     first_event_at: Timestamp,
     at: Timestamp,
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn new(
-        group: Option<&'a Group>,
-        heartbeats: &'a Heartbeats,
-        first_event_at: Timestamp,
-        at: Timestamp,
-    ) -> Self {
+    pub(super) fn new(state: &'a State, id: &GroupId, heartbeats: &'a Heartbeats, at: Timestamp) -> Self {
+        let group = state.groups.get(id);
         let firing = group.into_iter().flat_map(Group::firing).map(|alert| (alert.key.fingerprint.as_str(), alert));
-        Self { firing: firing.collect(), heartbeats, first_event_at, at }
+        let asks_prometheus = state.asks_prometheus && group.is_some_and(|group| !group.is_own());
+        Self {
+            firing: firing.collect(),
+            heartbeats,
+            asks_prometheus,
+            first_event_at: state.first_event_at.unwrap_or(at),
+            at,
+        }
     }
 
     /// Reads an alert; `None` if it is known to be over.
@@ -85,7 +93,13 @@ impl<'a> Reader<'a> {
             let merged = merged.to_mut();
             (merged.status, merged.ends_at) = (Status::Resolved, Some(evidence.evaluated));
         }
-        Some(Reading { merged, sent, verdict })
+        Some(Reading {
+            merged,
+            sent,
+            verdict,
+            is_watched: self.heartbeats.watch(known),
+            replica_id: self.replica_id(sent),
+        })
     }
 
     /// An alert that expired before it was received has not ended either.
@@ -100,7 +114,14 @@ impl<'a> Reader<'a> {
             Verdict::Lost => Cow::Owned(Alert { status: Status::Firing, ends_at: None, ..sent.clone() }),
             _ => Cow::Borrowed(sent),
         };
-        Reading { merged, sent, verdict }
+        Reading { merged, sent, verdict, is_watched: true, replica_id: self.replica_id(sent) }
+    }
+
+    /// One id is one alert, whatever labels a replica has added to the target. Another cluster or site may have the same id.
+    fn replica_id(&self, sent: &Alert) -> Option<u64> {
+        let id = Evidence::of(sent)?.id;
+        let external = sent.labels.iter().filter(|(name, _)| *name == "cluster" || self.heartbeats.is_external(name));
+        Some(hash_number(external.flat_map(|(name, value)| [name.as_str(), value.as_str()]).chain([id])))
     }
 
     fn by_evidence(&self, sent: &Alert, evidence: Evidence<'_>, known: Option<&TrackedAlert>) -> Verdict {
@@ -127,11 +148,13 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The end of an alert without evidence waits for the Watchdog alert, which would expire at about the same time.
+    /// The end of an alert without evidence waits for the Watchdog alert, which would expire at about the same time, and for the state of its
+    /// scrape target.
     fn by_heartbeat(&self, sent: &Alert, known: &TrackedAlert) -> Verdict {
+        let can_be_checked = self.heartbeats.watch(known) || (self.asks_prometheus && known.depends_on_scrape());
         match sent.status {
             Status::Firing => Verdict::Fires,
-            Status::Resolved if !self.heartbeats.watch(known) => Verdict::Ended(Ending::Recovered),
+            Status::Resolved if !can_be_checked => Verdict::Ended(Ending::Recovered),
             Status::Resolved if sent.ends_at.unwrap_or(self.at) < known.senders_start() => Verdict::Outdated,
             Status::Resolved => Verdict::Lost,
         }
@@ -161,7 +184,7 @@ impl Reading<'_> {
             (Verdict::Ended(Ending::Recovered), _) => {}
             (Verdict::Ended(ending), _) => alert.certainty_mut().ending = ending,
             (Verdict::Lost, Some(evidence)) => doubts.raise(alert, Reason::Lost, evidence.last_seen, at),
-            (Verdict::Lost, None) => doubts.lose(alert, self.sent.ends_at.unwrap_or(at), at),
+            (Verdict::Lost, None) => doubts.lose(alert, self.sent.ends_at.unwrap_or(at), self.is_watched, at),
             (Verdict::Fires, Some(_)) if is_superseded && !alert.is_lost() => {}
             (Verdict::Fires, Some(evidence)) if evidence.finding != Finding::Fault => {
                 doubts.no_data(alert, evidence, at)
@@ -175,9 +198,13 @@ impl Reading<'_> {
             Some(evidence) => {
                 let certainty = alert.certainty_mut();
                 (certainty.id, certainty.evaluated) = (Some(evidence.id.into()), evidence.evaluated);
+                certainty.replica_id = self.replica_id;
             }
             // Its rule was replaced.
-            None if alert.evidence_id().is_some() => alert.certainty_mut().id = None,
+            None if alert.evidence_id().is_some() => {
+                let certainty = alert.certainty_mut();
+                (certainty.id, certainty.replica_id) = (None, None);
+            }
             None => {}
         }
     }

@@ -10,18 +10,20 @@ use crate::webhook::evidence::Report;
 use crate::webhook::{Alert, Status, Webhook};
 
 impl State {
-    /// These alerts are lost. If neither evidence nor a Watchdog alert can say more, they have ended, and the webhooks are processed that
+    /// These alerts are lost. If no evidence, Watchdog alert or scrape target can say more, they have ended, and the webhooks are processed that
     /// the sender should have sent.
     pub(super) fn end_gone(&mut self, context: &mut Context<'_>, source: &str, gone: &[AlertKey]) {
         let gone: BTreeSet<&AlertKey> = gone.iter().collect();
         let (at, heartbeats, knows_unknown) = (context.at, self.heartbeats(context, source), self.knows_unknown);
-        let is_lost = |alert: &TrackedAlert| {
-            knows_unknown && gone.contains(&alert.key) && (alert.evidence_id().is_some() || heartbeats.watch(alert))
+        let asks_prometheus = self.asks_prometheus;
+        let can_be_checked = |alert: &TrackedAlert| {
+            alert.evidence_id().is_some() || heartbeats.watch(alert) || (asks_prometheus && alert.depends_on_scrape())
         };
+        let is_lost = |alert: &TrackedAlert| knows_unknown && gone.contains(&alert.key) && can_be_checked(alert);
         let ids = self.groups_with(source, is_lost);
         self.judge(context, &ids, |alert, doubts| {
             if is_lost(alert) {
-                doubts.lose(alert, at, at);
+                doubts.lose(alert, at, heartbeats.watch(alert), at);
             }
         });
         let is_gone = |alert: &TrackedAlert| gone.contains(&alert.key) && !is_lost(alert);

@@ -4,7 +4,8 @@
 //! `merge` merges one of its alerts,
 //! `successor` finds the alert that a new one replaces, `changes` collects what a webhook changed, `inhibit` decides which alerts another one explains, `own_alerts` makes the router's own
 //! alerts, `reminder` decides about reminders, and `table` keeps the index of the groups. `evidence` reads a webhook for what it proves,
-//! `unknown` decides about alerts without fresh data, and `doubt` records both.
+//! `unknown` decides about alerts without fresh data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has,
+//! with the answers that `scrape` stores.
 
 mod acknowledge;
 mod changes;
@@ -15,12 +16,14 @@ pub(crate) mod format_1;
 mod gone;
 mod group_update;
 mod inhibit;
+mod lost;
 mod maintenance;
 mod merge;
 mod outcome;
 mod own_alerts;
 mod partner;
 mod reminder;
+mod scrape;
 mod successor;
 mod table;
 mod unknown;
@@ -81,7 +84,10 @@ pub(crate) fn apply(state: &mut State, policy: &Policy, at: Timestamp, event: &E
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
         Event::PartnerSeen { name } => state.partner_seen(context, name),
         Event::PartnerDown { name, reason } => state.partner_down(context, name, reason),
-        Event::Learned { learned } => state.learn(context, learned),
+        Event::Learned { learned } => {
+            state.learn(context, learned);
+            state.learn_scrapes(context, learned);
+        }
         Event::Clock => state.tick(context),
     }
     log.into_decisions()

@@ -5,30 +5,27 @@ use std::time::Duration;
 
 use super::Context;
 use super::doubt::{Doubts, UNKNOWN_AFTER};
+use super::lost::{END_WAIT, GONE_FOR_GOOD, Lost, SHARED_END_WAIT};
 use crate::describe::causes::Causes;
 use crate::names::{AlertKey, GroupId};
 use crate::policy::Severity;
-use crate::state::certainty::{Doubt, Ending, Reason};
+use crate::scrape::Scrape;
+use crate::state::certainty::{Ending, Reason};
 use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH, is_outdated};
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Finding, Report};
 
-/// How long the end of an alert without evidence waits for the end of the Watchdog alert.
-const END_WAIT: Duration = Duration::from_secs(115);
-/// The same with two Prometheus and two Alertmanagers. A machine that was frozen ends its alerts when it wakes up. The other Prometheus
-/// sends them again within 75 seconds, and Alertmanager passes that on within 75 more.
-const SHARED_END_WAIT: Duration = Duration::from_secs(180);
-/// Meanwhile it is reviewed this often. A review that is late by half of that shows that the router did not run, and could not hear them.
+/// With two routers a lost alert is reviewed this often. A review that is late by half of that shows that the router did not run, and could not hear them.
 const SHARED_REVIEW: Duration = Duration::from_secs(30);
-/// An alert expires at least so long after its Prometheus has stopped, which sends it about every 75 seconds.
-const STOPPED_BEFORE: Duration = Duration::from_secs(150);
-/// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.
-const RESTORED_WITHIN: Duration = Duration::from_secs(3600);
 /// The Watchdog alert may be one evaluation behind other rules.
 const REPORT_LAG: Duration = Duration::from_secs(30);
 /// Right after a start of Prometheus its Watchdog alert lists nothing.
 const REPORT_WARM_UP: Duration = Duration::from_secs(120);
+/// So long after the last report about an alert, Alertmanager would have dropped it if no Prometheus had it any more.
+const TAKEN_OVER_AFTER: Duration = Duration::from_secs(6 * 60);
+/// The most processes of Prometheus that are stored for an alert without data.
+const MAX_REPORTERS: usize = 8;
 /// How often an unknown alert is reviewed at least, for its reminders.
 const REVIEW: Duration = Duration::from_secs(10 * 60);
 
@@ -62,7 +59,7 @@ impl State {
                     alert.certainty_mut().doubt.iter_mut().for_each(|doubt| doubt.noticed_at = context.at);
                 }
                 judge(alert, &mut doubts);
-                review(alert, &heartbeats, &mut doubts, context.at);
+                review(alert, &heartbeats, self.asks_prometheus, &mut doubts, context.at);
             }
             self.record_ends(&group, &doubts.ended().collect());
             group.conclude(context, id, &doubts, &heartbeats);
@@ -165,7 +162,8 @@ fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubt
     }
     let Some(line) = line else {
         let is_complete = report.is_complete && report.evaluated.since(report.started) >= REPORT_WARM_UP;
-        if is_complete && alert.doubt().is_some_and(|doubt| doubt.reason == Reason::NoData) {
+        if is_complete && has_alert(report, alert) && alert.doubt().is_some_and(|doubt| doubt.reason == Reason::NoData)
+        {
             alert.certainty_mut().reported = report.evaluated;
             doubts.clear(alert);
         }
@@ -175,7 +173,11 @@ fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubt
         _ if line.evaluated <= alert.evaluated() => return,
         Finding::Fault => return,
         Finding::NoData => {
-            alert.certainty_mut().reported = report.evaluated;
+            let certainty = alert.certainty_mut();
+            certainty.reported = report.evaluated;
+            certainty.reported_by.retain(|started| *started != report.started);
+            certainty.reported_by.insert(0, report.started);
+            certainty.reported_by.truncate(MAX_REPORTERS);
             return doubts.no_data(alert, line, at);
         }
         Finding::Healthy => (Ending::Recovered, "the Watchdog alert says that fresh data shows health"),
@@ -186,47 +188,37 @@ fn read_report(alert: &mut TrackedAlert, report: &Report<'_>, doubts: &mut Doubt
     doubts.end(alert, (ending, line.evaluated), why, at);
 }
 
-/// Ends a lost alert once Prometheus would have sent it again, and shows a doubt that has lasted.
-fn review(alert: &mut TrackedAlert, heartbeats: &Heartbeats, doubts: &mut Doubts, at: Timestamp) {
+/// Whether the Prometheus of a report has an alert that it does not list. One that never knew the alert does not list it either.
+///
+/// It has the alert if it has listed it before, or if it has taken the place of those that did. One that ran beside them is a replica.
+fn has_alert(report: &Report<'_>, alert: &TrackedAlert) -> bool {
+    let Some(certainty) = alert.certainty.as_ref().filter(|certainty| !certainty.reported_by.is_empty()) else {
+        return true;
+    };
+    let has_taken_over =
+        report.started >= certainty.reported && report.evaluated.since(certainty.reported) >= TAKEN_OVER_AFTER;
+    certainty.reported_by.contains(&report.started) || has_taken_over
+}
+
+/// Ends a lost alert once that is certain, and shows a doubt that has lasted.
+fn review(
+    alert: &mut TrackedAlert,
+    heartbeats: &Heartbeats,
+    asks_prometheus: bool,
+    doubts: &mut Doubts,
+    at: Timestamp,
+) {
     let Some(doubt) = alert.doubt() else { return };
     if doubt.reason == Reason::Lost
-        && let Some((end, why)) = end_of_lost(alert, doubt, heartbeats, at)
+        && let Some((end, why)) = (Lost { alert, doubt, heartbeats, asks_prometheus, at }).end()
     {
         return doubts.end(alert, end, why, at);
     }
-    // Only Prometheus knows whether data is still missing: Alertmanager does not say that it is back.
-    if doubt.reason != Reason::NoData && at.since(doubt.noticed_at) >= UNKNOWN_AFTER {
+    // Only Prometheus knows whether data is still missing: Alertmanager does not say that it is back. A pending alert has data.
+    let is_pending = alert.scraped().is_some_and(|scraped| scraped.answer == Scrape::Pending);
+    if doubt.reason != Reason::NoData && !is_pending && at.since(doubt.noticed_at) >= UNKNOWN_AFTER {
         doubts.show(alert);
     }
-}
-
-/// How and when a lost alert ended, and why that is known; `None` while it is not.
-fn end_of_lost(
-    alert: &TrackedAlert,
-    doubt: Doubt,
-    heartbeats: &Heartbeats,
-    at: Timestamp,
-) -> Option<((Ending, Timestamp), &'static str)> {
-    let not_reported = ((Ending::NoLongerReported, at), "Prometheus has run for minutes, and has not sent it again");
-    if alert.evidence_id().is_some() {
-        let since = |heartbeat: &Heartbeat| heartbeat.back_at.unwrap_or_default().max(doubt.noticed_at);
-        let has_waited = |heartbeat: &Heartbeat| heartbeat.arrived_at.since(since(heartbeat)) >= LONG_ENOUGH;
-        return heartbeats.running(alert).any(has_waited).then_some(not_reported);
-    }
-    if heartbeats.are_shared && at.since(doubt.noticed_at) < SHARED_END_WAIT {
-        return None;
-    }
-    let dropped_at = alert.certainty.as_ref()?.dropped_at.unwrap_or(at);
-    let was_alive = |heartbeat: &&Heartbeat| match heartbeat.evaluated {
-        Some(evaluated) if evaluated > dropped_at => true,
-        Some(evaluated) if heartbeats.are_frequent && evaluated.after(STOPPED_BEFORE) < dropped_at => false,
-        _ => at.since(doubt.noticed_at) >= END_WAIT,
-    };
-    let heartbeat = heartbeats.steady(alert, at).find(was_alive)?;
-    if heartbeat.back_at.is_some_and(|back_at| back_at.since(doubt.noticed_at) >= RESTORED_WITHIN) {
-        return Some(not_reported);
-    }
-    Some(((Ending::Recovered, dropped_at), "the sender no longer has it, and its Prometheus runs"))
 }
 
 impl Group {
@@ -258,7 +250,8 @@ impl Group {
             };
             let waits = [end_wait, UNKNOWN_AFTER].map(|wait| doubt.noticed_at.after(wait));
             let settled = heartbeats.running(alert).filter_map(|heartbeat| Some(heartbeat.back_at?.after(LONG_ENOUGH)));
-            waits.into_iter().chain(settled).chain([at.after(REVIEW)]).filter(|time| *time > at).min()
+            let for_good = alert.scraped().map(|scraped| scraped.since.after(GONE_FOR_GOOD));
+            waits.into_iter().chain(settled).chain(for_good).chain([at.after(REVIEW)]).filter(|time| *time > at).min()
         };
         self.firing().filter_map(times).chain(self.refused.map(|refused| refused.retry_at)).min()
     }

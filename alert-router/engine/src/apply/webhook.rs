@@ -116,8 +116,7 @@ impl State {
         id: &GroupId,
     ) -> Vec<Reading<'a>> {
         let heartbeats = self.heartbeats(context, source);
-        let reader =
-            Reader::new(self.groups.get(id), &heartbeats, self.first_event_at.unwrap_or(context.at), context.at);
+        let reader = Reader::new(self, id, &heartbeats, context.at);
         let ended = self.senders.get(source).map(|sender| &sender.ended);
         let readings: Vec<Reading<'a>> = alerts.iter().filter_map(|alert| reader.read(alert, ended)).collect();
         if let Some(sender) = self.senders.get_mut(source) {

@@ -36,9 +36,12 @@ pub(crate) const MAX_TEXT: usize = 107;
 /// The longest subject, in UTF-16 units.
 const MAX_SUBJECT: usize = 78;
 
-/// A number that an alert shares with the same alert of another replica of Prometheus; `None` if it has no such label. The text counts,
-/// because `replica` may also name the thing that is broken.
+/// A number that an alert shares with the same alert of another replica of Prometheus; `None` if it has neither evidence nor such a
+/// label. Without evidence the text counts, because `replica` may also name the thing that is broken.
 pub(crate) fn replica_id(alert: &TrackedAlert) -> Option<u64> {
+    if let Some(id) = alert.certainty.as_ref().and_then(|certainty| certainty.replica_id) {
+        return Some(id);
+    }
     alert.labels.iter().find(|(name, _)| REPLICA_LABELS.contains(name))?;
     let others = alert.labels.iter().filter(|(name, _)| !REPLICA_LABELS.contains(name));
     Some(hash_number(others.flat_map(|(name, value)| [name, value]).chain([short_text(alert).as_str()])))

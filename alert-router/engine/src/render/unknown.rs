@@ -1,8 +1,9 @@
 //! The words for alerts that are unknown, and for those that ended without data that shows health.
 
 use crate::describe;
+use crate::scrape::Scrape;
+use crate::state::Group;
 use crate::state::certainty::{Ending, Reason};
-use crate::state::{Group, TrackedAlert};
 use crate::text::day_and_time;
 use crate::time::{Timestamp, Zone};
 
@@ -38,9 +39,19 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
         };
     }
     group.unknown_since()?;
-    Some(match group.unknown().find_map(TrackedAlert::doubt)?.reason {
+    let alert = group.unknown().next()?;
+    Some(match alert.doubt()?.reason {
         Reason::NoData => "Prometheus has no data about this, so the fault may still be there.",
-        Reason::Lost => "Prometheus has stopped sending this alert, so the fault may still be there.",
+        Reason::Lost => match alert.scraped().map(|scraped| scraped.answer) {
+            Some(Scrape::Down) => "Prometheus cannot scrape the source of this alert, so the fault may still be there.",
+            Some(Scrape::Gone) => {
+                "Prometheus no longer scrapes the source of this alert, so the fault may still be there."
+            }
+            Some(Scrape::NoAnswer) => {
+                "Prometheus does not tell the router whether it has data about this, so the fault may still be there."
+            }
+            _ => "Prometheus has stopped sending this alert, so the fault may still be there.",
+        },
         Reason::SenderSilent => "No alerts arrive from this sender, so the fault may still be there.",
     })
 }

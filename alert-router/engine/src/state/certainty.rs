@@ -6,6 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 pub(crate) use crate::ending::Ending;
+use crate::scrape::Scrape;
 use crate::time::Timestamp;
 
 /// What is known about an alert besides its status. Most alerts of other rule sets have none.
@@ -14,18 +15,40 @@ use crate::time::Timestamp;
 pub(crate) struct Certainty {
     /// The id in its evidence.
     pub(crate) id: Option<Box<str>>,
+    /// A number made of that id and of its external labels. Each replica of Prometheus gives it the same.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) replica_id: Option<u64>,
     /// The time of its own newest evidence, by the sender's clock.
     pub(crate) evaluated: Timestamp,
     /// The time of the newest Watchdog alert that said whether it has data, by the sender's clock.
     pub(crate) reported: Timestamp,
+    /// The processes of Prometheus that have said that it has no data now, each by its start.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) reported_by: Vec<Timestamp>,
     /// The start that the sender gives it now, if it began anew there and the firing went on here.
     pub(crate) restarted_at: Option<Timestamp>,
     pub(crate) doubt: Option<Doubt>,
     /// When Alertmanager dropped it, if it is lost.
     pub(crate) dropped_at: Option<Timestamp>,
+    /// Its sender had no Watchdog alert then, so only its scrape target decides.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_unwatched: bool,
+    /// What Prometheus has said since then.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) scraped: Option<Scraped>,
     pub(crate) ending: Ending,
     /// A person has ended it.
     pub(crate) by_person: bool,
+}
+
+/// The last answer of Prometheus about the scrape target of a lost alert.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Scraped {
+    pub(crate) answer: Scrape,
+    /// Since when that is the answer, by the router's clock.
+    pub(crate) since: Timestamp,
+    /// By this or an earlier answer it was down or gone.
+    pub(crate) was_away: bool,
 }
 
 /// An alert has no fresh data.

@@ -103,6 +103,11 @@ impl Heartbeats {
         preferred.map(|(heartbeat, _)| heartbeat)
     }
 
+    /// Whether a label tells one Prometheus from another that is no replica of it.
+    pub(crate) fn is_external(&self, name: &str) -> bool {
+        !REPLICA_LABELS.contains(&name) && self.all.iter().any(|(heartbeat, _)| heartbeat.labels.get(name).is_some())
+    }
+
     /// Those that run, and have done so since the alert began or for long enough.
     pub(crate) fn steady<'a>(&'a self, alert: &'a TrackedAlert, at: Timestamp) -> impl Iterator<Item = &'a Heartbeat> {
         self.running(alert).filter(move |heartbeat| {

@@ -62,6 +62,9 @@ pub(crate) struct State {
     /// A warning that joins a group gets a message. Not so in the state and the events of a release that only edited for it.
     #[serde(default)]
     pub(crate) names_warnings: bool,
+    /// The end of an alert without evidence waits until Prometheus has said whether its scrape target is up.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) asks_prometheus: bool,
     #[serde(default, skip_serializing_if = "partner::PartnerState::is_empty")]
     pub(crate) partner: partner::PartnerState,
     #[serde(skip)]

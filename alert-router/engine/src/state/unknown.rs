@@ -1,6 +1,6 @@
 //! What the [`Certainty`] of an alert means for the alert and for its group.
 
-use super::certainty::{Certainty, Doubt, Ending, Reason};
+use super::certainty::{Certainty, Doubt, Ending, Reason, Scraped};
 use super::{Group, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -35,6 +35,11 @@ impl TrackedAlert {
 
     pub(crate) fn is_lost(&self) -> bool {
         self.doubt().is_some_and(|doubt| doubt.reason == Reason::Lost)
+    }
+
+    /// What Prometheus has said about its scrape target since it was lost.
+    pub(crate) fn scraped(&self) -> Option<Scraped> {
+        self.certainty.as_ref()?.scraped.filter(|_| self.is_lost())
     }
 
     pub(crate) fn is_unknown(&self) -> bool {

@@ -22,6 +22,7 @@ mod push;
 mod quiet_hours;
 mod repeats;
 mod retries;
+mod scrape;
 mod support;
 mod truth;
 mod unknown;

@@ -11,11 +11,11 @@ use crate::support::*;
 pub(crate) struct House {
     pub(crate) world: World,
     /// When Prometheus started.
-    started: Timestamp,
+    pub(crate) started: Timestamp,
     /// The target, kind and line of each message, and whether it makes a sound.
     sent: Vec<(TargetName, Kind, String, bool)>,
     /// The text below the line of the last message on Discord.
-    details: String,
+    pub(crate) details: String,
 }
 
 pub(crate) fn named(name: &str, severity: &str, summary: &str) -> Alert {

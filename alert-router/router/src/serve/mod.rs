@@ -8,6 +8,7 @@ pub mod compare;
 pub mod heartbeat;
 pub mod metrics_page;
 pub mod reload;
+mod scrapes;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -111,6 +112,7 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     let ledger = LedgerReader::new(config.state_dir.clone(), shared.clone(), secrets.clone());
     let site = read_only_site(&shared, &secrets, &ledger, endpoint).route(for_partner);
     let site = site.route(pages::wall::route(&shared, &secrets, &prometheus));
+    scrapes::start(prometheus.clone(), shared.clone(), events.clone(), &mut others).await;
     let controls = Arc::new(Controls { access, shared: shared.clone(), events: events.clone(), prometheus });
     let site = with_controls(site, AlertPages { controls, ledger, alertmanagers, graphs, secrets: secrets.clone() });
     let reloader = reload::reloader(source, config, shared, events.clone(), secrets);

@@ -1,0 +1,197 @@
+//! The scrape targets and alerts that Prometheus has, and what they say about an alert that has ended.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+
+use gjallarhorn_engine::{Labels, Scrape};
+
+use crate::api::prometheus::Series;
+
+/// The targets of the last hours, those of now, those that are steady, and the alerts. Within three minutes a target is scraped twice,
+/// which a rate needs, and the rules are evaluated after that.
+pub(super) const QUERIES: [&str; 4] =
+    ["max_over_time(up[6h])", "up", "up == 1 and up offset 3m == 1 unless min_over_time(up[3m]) == 0", "ALERTS"];
+
+/// The responses to [`QUERIES`].
+pub(super) struct Sight {
+    targets: BTreeMap<Labels, Target>,
+    /// Each with whether it is pending.
+    alerts: Vec<(Labels, bool)>,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Target {
+    /// It was up within the last hours.
+    was_up: bool,
+    /// `None` if it is no longer scraped.
+    is_up: Option<bool>,
+    is_steady: bool,
+}
+
+impl Sight {
+    pub(super) fn new([lately, now, steady, alerts]: [Vec<Series>; 4]) -> Self {
+        let mut targets: BTreeMap<Labels, Target> = BTreeMap::new();
+        for (labels, is_up) in lately.into_iter().map(read) {
+            targets.entry(labels).or_default().was_up = is_up;
+        }
+        for (labels, is_up) in now.into_iter().map(read) {
+            targets.entry(labels).or_default().is_up = Some(is_up);
+        }
+        for (labels, _) in steady.into_iter().map(read) {
+            targets.entry(labels).or_default().is_steady = true;
+        }
+        let with_state = |(mut labels, _): (Labels, bool)| {
+            let is_pending = labels.remove("alertstate").is_some_and(|state| state == "pending");
+            (labels, is_pending)
+        };
+        Self { targets, alerts: alerts.into_iter().map(read).map(with_state).collect() }
+    }
+
+    /// The answer about an alert. `was_away` says that its target was down or gone at an earlier question.
+    pub(super) fn of(&self, alert: &Labels, was_away: bool) -> Scrape {
+        let targets = self.targets_of(alert);
+        let mut scraped: Vec<Target> = targets.iter().copied().filter(|target| target.is_up.is_some()).collect();
+        // A target that has been down for hours cannot have had the alert.
+        if !was_away && scraped.iter().any(|target| target.was_up) {
+            scraped.retain(|target| target.was_up);
+        }
+        let is_pending = self.alerts.iter().find(|(series, _)| is_same_alert(series, alert)).map(|(_, state)| *state);
+        match is_pending {
+            Some(true) => Scrape::Pending,
+            _ if targets.is_empty() => Scrape::NoTarget,
+            _ if scraped.is_empty() => Scrape::Gone,
+            _ if scraped.iter().any(|target| target.is_up == Some(false)) => Scrape::Down,
+            None if scraped.iter().all(|target| target.is_steady) => Scrape::Healthy,
+            _ => Scrape::Unsettled,
+        }
+    }
+
+    /// The targets that an alert may have its data from. `alert_relabel_configs` may have changed its instance: then its host is
+    /// looked for, and else any target of its job may be the one. Of several, those count that share the most labels with it.
+    fn targets_of(&self, alert: &Labels) -> Vec<Target> {
+        let (job, instance) = (alert.get("job"), alert.get("instance"));
+        let place = instance.or_else(|| alert.get("node"));
+        let closeness = |target: &Labels| match place {
+            _ if job.is_some() && target.get("job") != job => None,
+            _ if instance.is_some() && target.get("instance") == instance => Some(2),
+            Some(place) if is_at(target, place) => Some(1),
+            _ => job.map(|_| 0),
+        };
+        let shared = |target: &Labels| target.iter().filter(|(name, value)| alert.get(*name) == Some(value)).count();
+        let ranked =
+            self.targets.iter().filter_map(|(labels, target)| Some(((closeness(labels)?, shared(labels)), *target)));
+        let ranked: Vec<((u8, usize), Target)> = ranked.collect();
+        let best = ranked.iter().map(|(rank, _)| *rank).max();
+        ranked.into_iter().filter(|(rank, _)| Some(*rank) == best).map(|(_, target)| target).collect()
+    }
+}
+
+/// The labels of a series without its name, and whether its value is 1.
+fn read(mut series: Series) -> (Labels, bool) {
+    series.metric.remove("__name__");
+    (series.metric, series.value.1 == "1")
+}
+
+/// Whether a series of `ALERTS` is this alert, to which labels may have been added, or from which some were dropped.
+fn is_same_alert(series: &Labels, alert: &Labels) -> bool {
+    series.iter().all(|(name, value)| match alert.get(name) {
+        Some(place) if name == "instance" && place != value => !place.contains(':') && is_at(series, place),
+        own => own.is_none_or(|own| own == value),
+    })
+}
+
+/// Whether a series is about a host: a label names it, or its instance is an address of it.
+fn is_at(series: &Labels, place: &str) -> bool {
+    let instance = series.get("instance").filter(|instance| !instance.contains("://"));
+    let is_named = series.iter().any(|(name, value)| name != "job" && value == place);
+    is_named || instance.is_some_and(|instance| host(instance) == host(place))
+}
+
+/// `odin` for `odin.lan:9100`. An IP address stays whole.
+fn host(instance: &str) -> &str {
+    let with_port = instance.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok());
+    let name = with_port.map_or(instance, |(name, _)| name).trim_matches(['[', ']']);
+    if name.parse::<IpAddr>().is_ok() { name } else { name.split('.').next().unwrap_or(name) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn labels(text: &str) -> Labels {
+        let pairs = text.split(' ').filter_map(|pair| pair.split_once('='));
+        pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+    }
+
+    /// Each target has the state `steady`, `new`, `down`, `dead` (down for hours) or `gone`.
+    fn sight(targets: &[(&str, &str)], alerts: &[&str]) -> Sight {
+        let series =
+            |text: &str, is_one: bool| Series { metric: labels(text), value: (0.0, u8::from(is_one).to_string()) };
+        let select = |name: &str, left_out: &[&str], zero: &[&str]| {
+            let targets = targets.iter().filter(|(_, state)| !left_out.contains(state));
+            targets.map(|(text, state)| series(&format!("{name} {text}"), !zero.contains(state))).collect()
+        };
+        Sight::new([
+            select("", &[], &["dead"]),
+            select("__name__=up", &["gone"], &["down", "dead"]),
+            select("__name__=up", &["new", "down", "dead", "gone"], &[]),
+            alerts.iter().map(|text| series(&format!("__name__=ALERTS {text}"), true)).collect(),
+        ])
+    }
+
+    #[test]
+    fn the_target_of_an_alert_is_found_by_the_labels_that_it_has() {
+        let targets = [
+            ("job=node instance=odin.lan:9100", "down"),
+            ("job=node instance=thor.lan:9100", "steady"),
+            ("job=node instance=loki.lan:9100", "new"),
+            ("job=kubelet instance=10.0.0.1:10250 node=pi-1 metrics_path=/metrics", "steady"),
+            ("job=kubelet instance=10.0.0.1:10250 node=pi-1 metrics_path=/cadvisor", "down"),
+            ("job=kubelet instance=10.0.0.2:10250 node=pi-2 metrics_path=/metrics", "steady"),
+            ("job=wiki instance=10.1.0.7:80 pod=wiki-a", "gone"),
+            ("job=wiki instance=10.1.0.8:80 pod=wiki-b", "steady"),
+            ("job=ups instance=10.0.0.8:80", "dead"),
+            ("job=ups instance=10.0.0.9:80", "steady"),
+        ];
+        for (alert, answer) in [
+            ("job=node instance=odin.lan:9100 site=home", Scrape::Down),
+            ("job=node instance=thor.lan:9100", Scrape::Healthy),
+            ("job=node instance=loki.lan:9100", Scrape::Unsettled),
+            ("job=node instance=thor", Scrape::Healthy),
+            ("job=node instance=cellar", Scrape::Down),
+            ("job=node", Scrape::Down),
+            ("instance=odin", Scrape::Down),
+            ("node=pi-2", Scrape::Healthy),
+            ("job=kubelet instance=pi-2", Scrape::Healthy),
+            ("job=kubelet instance=10.0.0.1:10250 metrics_path=/metrics", Scrape::Healthy),
+            ("job=kubelet instance=10.0.0.1:10250 metrics_path=/cadvisor", Scrape::Down),
+            ("job=wiki instance=10.1.0.7:80", Scrape::Gone),
+            ("job=wiki pod=wiki-a", Scrape::Gone),
+            ("job=wiki", Scrape::Healthy),
+            ("job=ups", Scrape::Healthy),
+            ("job=ups instance=10.0.0.8:80", Scrape::Down),
+            ("job=pushed instance=odin.lan:9100", Scrape::NoTarget),
+            ("job=.* instance=\"}", Scrape::NoTarget),
+        ] {
+            assert_eq!(sight(&targets, &[]).of(&labels(alert), false), answer, "{alert}");
+        }
+        assert_eq!(sight(&targets, &[]).of(&labels("job=ups"), true), Scrape::Down, "it may be the one that went down");
+    }
+
+    #[test]
+    fn an_alert_that_prometheus_still_has_is_not_over() {
+        let targets = [("job=node instance=odin:9100", "steady"), ("job=node instance=thor:9100", "steady")];
+        for (series, answer) in [
+            ("alertname=Full instance=odin:9100 mount=/ alertstate=pending", Scrape::Pending),
+            ("alertname=Full instance=odin:9100 mount=/ alertstate=firing", Scrape::Unsettled),
+            ("alertname=Full instance=odin:9100 mount=/var alertstate=pending", Scrape::Healthy),
+            ("alertname=Full instance=thor:9100 mount=/ alertstate=pending", Scrape::Healthy),
+            ("alertname=Hot instance=odin:9100 alertstate=pending", Scrape::Healthy),
+        ] {
+            for instance in ["odin:9100", "odin"] {
+                let alert = labels(&format!("alertname=Full job=node instance={instance} mount=/ site=home"));
+                assert_eq!(sight(&targets, &[series]).of(&alert, false), answer, "{series}, {instance}");
+            }
+        }
+    }
+}

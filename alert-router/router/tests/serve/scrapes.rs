@@ -1,0 +1,48 @@
+//! The router asks Prometheus before it believes the end of another project's alert.
+
+use serde_json::json;
+
+use super::*;
+
+/// A Prometheus with the targets odin, which is down, and thor, which is up.
+fn prometheus() -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("binds");
+    let address = listener.local_addr().expect("has an address");
+    let series =
+        |host: &str, value: &str| json!({"metric": {"job": "kubelet", "instance": host}, "value": [1.0, value]});
+    std::thread::spawn(move || {
+        for stream in listener.incoming().map_while(Result::ok) {
+            let mut reader = BufReader::new(stream);
+            let head: String =
+                reader.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
+            let result = match head.split_once("query=").map_or("", |(_, query)| query) {
+                query if query.starts_with("up ") => vec![series("odin", "0"), series("thor", "1")],
+                query if query.contains("up") => vec![series("thor", "1")],
+                _ => Vec::new(),
+            };
+            let answer = json!({"status": "success", "data": {"resultType": "vector", "result": result}}).to_string();
+            let head = format!("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: {}", answer.len());
+            let _ = write!(reader.get_mut(), "{head}\r\n\r\n{answer}");
+        }
+    });
+    format!("http://{address}")
+}
+
+#[test]
+fn an_alert_whose_target_is_down_stays_open_also_over_a_crash() {
+    let mut router = Router::with_token(&format!("prometheus: {}\n", prometheus()));
+    for (status, host) in [("firing", "odin"), ("firing", "thor"), ("resolved", "odin"), ("resolved", "thor")] {
+        let alert = json!({
+            "status": status, "startsAt": "2026-01-05T02:10:00Z", "fingerprint": host,
+            "labels": {"alertname": "VolumeFull", "severity": "critical", "job": "kubelet", "instance": host},
+            "annotations": {"summary": format!("{host}: volume has 1% left")},
+        });
+        let body = json!({"groupKey": host, "groupLabels": {"instance": host}, "alerts": [alert]});
+        assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, &body.to_string()).0, 200);
+    }
+    router.until("/", "One thing is wrong");
+    router.kill();
+    router.start();
+    let page = router.ask("GET", "/", "").1;
+    assert!(page.contains("odin: volume has 1% left") && !page.contains("thor: volume"), "{page}");
+}
