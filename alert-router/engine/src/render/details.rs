@@ -97,7 +97,8 @@ pub(crate) fn graph_subject(state: &State, notification: &Notification) -> Optio
     let is_new = notification.kind.is_new_alert() || notification.kind == Kind::Repost;
     let group = state.groups.get(&notified.group).filter(|group| group.open && group.alerts.len() <= MAX_WITH_GRAPH)?;
     let news = notification.news();
-    let joined = group.firing().find(|alert| news.contains(&alert.key));
+    let is_about_news = notification.kind != Kind::Reminder;
+    let joined = describe::most_important(group.firing().filter(|alert| is_about_news && news.contains(&alert.key)));
     joined.or_else(|| describe::main_alert(group)).filter(|_| is_new && !notification.plain).map(GraphSubject::of)
 }
 
