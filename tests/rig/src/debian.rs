@@ -2,7 +2,7 @@
 
 #![expect(clippy::disallowed_methods, reason = "the first process of a container is found in /proc")]
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::{Context, Result};
@@ -30,6 +30,15 @@ pub fn switch() -> Result<Namespaces> {
     Ok(switch)
 }
 
+/// The root folder of a fresh Debian (bookworm or trixie), which is built first if it is not in the cache.
+///
+/// # Errors
+/// When it cannot be built.
+pub fn root(suite: &str) -> Result<PathBuf> {
+    let built = Program::new("build.sh", checkout().join("tests/rig/debian/build.sh")).arg(suite).run(4 * TIMEOUT)?;
+    Ok(built.lines().last().context("build.sh printed no path")?.into())
+}
+
 /// One host, switched off when dropped. Its disk is in memory, so a power cut ends its programs but loses nothing that they wrote.
 #[derive(Debug)]
 pub struct Debian {
@@ -38,7 +47,7 @@ pub struct Debian {
     /// Its network and its disk, which outlast a reboot.
     machine: Namespaces,
     folder: TempDir,
-    root: String,
+    root: PathBuf,
     name: String,
     number: u8,
     init: u32,
@@ -50,9 +59,7 @@ impl Debian {
     /// # Errors
     /// When the root folder cannot be built, or systemd does not start.
     pub fn boot(suite: &str, name: &str, number: u8, switch: &Namespaces) -> Result<Debian> {
-        let build = Program::new("build.sh", checkout().join("tests/rig/debian/build.sh"));
-        let built = build.arg(suite).run(4 * TIMEOUT)?;
-        let root = built.lines().last().context("build.sh printed no path")?.to_owned();
+        let root = root(suite)?;
         let (machine, folder) = (Namespaces::new(name)?, temporary()?);
         machine.shell(&format!("cd {} && mkdir disk && mount -t tmpfs tmpfs disk", folder.path().display()))?;
         let (pid, port) = (machine.pid(), format!("port{number}"));

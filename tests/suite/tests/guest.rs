@@ -1,6 +1,7 @@
 //! The exporter with a real OpenZFS in a virtual machine: a removed disk, a suspended pool, a pool that hangs, and one that
 //! cannot be opened at boot.
 
+mod clock;
 pub(crate) mod coverage;
 mod datasets;
 mod disks;

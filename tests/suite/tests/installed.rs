@@ -21,7 +21,7 @@ use gjallarhorn_suite::tree;
 /// For everything that is waited for: an emulated machine with systemd needs minutes on a busy one.
 const TIMEOUT: Duration = Duration::from_secs(900);
 /// Where the machine reaches the Discord server of this one, as if it ran there.
-const FORWARD: &str = "
+pub(crate) const FORWARD: &str = "
 cat >/etc/systemd/system/discord.socket <<END
 [Socket]
 ListenStream=127.0.0.1:PORT

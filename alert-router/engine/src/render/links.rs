@@ -57,7 +57,9 @@ pub(super) fn for_alert(
 /// The links to the query and to the dashboard of an alert.
 pub(super) fn to_other_programs(alert: &TrackedAlert) -> impl Iterator<Item = Link> {
     let dashboard = annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
-    link("Graph", &alert.generator_url).into_iter().chain(link("Dashboard", dashboard))
+    // The Prometheus that `setup` installs has this address, which no phone reaches.
+    let graph = link("Graph", &alert.generator_url).filter(|link| !link.url.starts_with("http://127.0.0.1:"));
+    graph.into_iter().chain(link("Dashboard", dashboard))
 }
 
 /// How long a link to an action is valid after its message was sent or edited.
@@ -162,6 +164,14 @@ mod tests {
         }
         assert_eq!(linked("/runbooks/../act", Some("http://pi.lan/runbooks")), None);
         assert_eq!(linked("https://wiki.home/runbooks/A.md", None).unwrap(), "https://wiki.home/runbooks/A.md");
+    }
+
+    #[test]
+    fn a_prometheus_on_loopback_gets_no_link() {
+        for (url, links) in [("http://127.0.0.1:9090/graph", 0), ("http://pi.lan:9090/graph", 1)] {
+            let alert = crate::Alert { generator_url: url.into(), ..Default::default() };
+            assert_eq!(to_other_programs(&TrackedAlert::new(&alert, Default::default(), 1)).count(), links, "{url}");
+        }
     }
 
     #[test]

@@ -60,7 +60,7 @@ impl Phone {
             let rang = text.starts_with(['🔴', '🟠']);
             lines.push(Line { at, target: Target::Mail, first: text.clone(), text, body, rang });
         }
-        lines.retain(|line| !line.first.contains('🧪') && !line.first.contains(": test alert"));
+        lines.retain(|line| !line.first.contains("test alert"));
         // The recorded pool gets older, so that is true of it.
         lines.retain(|line| !line.first.contains("not scrubbed for"));
         lines.sort_by_key(|line| line.at);
