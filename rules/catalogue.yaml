@@ -4089,17 +4089,17 @@ alerts:
         label_replace(label_join(
           (
             sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-            * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
           )
           * on (job, instance, pool, vdev) group_left (state) (
-            max by (job, instance, pool, vdev, state) (zfs_vdev_state{state="degraded"} == 1)
+            topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
             or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
           )
           > 0
           # Once the alert fires, this keeps it firing.
           or on (job, instance, pool, vdev) (
             sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-            * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"}) > 0
+            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0
           )
           and on (job, instance, pool, vdev) (
             gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
@@ -4193,7 +4193,7 @@ alerts:
         label_replace(label_join(
           (
             zfs_vdev_slow_ios_total
-            * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
           )
           - on (job, instance, pool, vdev) group_left ()
           min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))

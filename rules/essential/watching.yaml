@@ -342,6 +342,24 @@ groups:
       alert_group: gjallarhorn-watching
       alertname: RulesFailing
       severity: warning
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_join(
+        vector(1),
+        "alert_id", "/"
+      ), "alert_state", "fault", "", "")
+      # Without the fault, an alert ends only if data shows health.
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="Watchdog",severity="info"}
+        and on () (
+          vector(1)
+        ),
+        "alert_state", "healthy", "", ""
+      )
+    labels:
+      alert_group: gjallarhorn-watching
+      alertname: Watchdog
+      severity: info
   - record: gjallarhorn:alert:lasted
     expr: |-
       # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
@@ -354,7 +372,7 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, its time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])))
-        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
       )
       or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])))
     labels:
@@ -594,7 +612,12 @@ groups:
       runbook_url: /runbooks/RulesFailing
       summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" "" $labels.rule_group }} fail, alerts may be missing. Run journalctl -u prometheus'
   - alert: Watchdog
-    expr: vector(1)
+    expr: |-
+      group(
+        last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])
+        unless on () (gjallarhorn:alert:state{alertname="Watchdog"} offset 2m unless on () gjallarhorn:alert:open{alertname="Watchdog",severity="info"})
+        or last_over_time(gjallarhorn:alert:value{alertname="Watchdog",severity="info"}[1d]) and on () absent(up)
+      )
     labels:
       severity: info
     annotations:
@@ -766,7 +789,7 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, its time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])))
-        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
       )
       or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])))
     labels:

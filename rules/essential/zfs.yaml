@@ -246,17 +246,17 @@ groups:
       label_replace(label_join(
         (
           sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-          * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+          * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
         )
         * on (job, instance, pool, vdev) group_left (state) (
-          max by (job, instance, pool, vdev, state) (zfs_vdev_state{state="degraded"} == 1)
+          topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
           or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
         )
         > 0
         # Once the alert fires, this keeps it firing.
         or on (job, instance, pool, vdev) (
           sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-          * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"}) > 0
+          * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0
         )
         and on (job, instance, pool, vdev) (
           gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
@@ -285,7 +285,7 @@ groups:
       label_replace(label_join(
         (
           zfs_vdev_slow_ios_total
-          * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+          * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
         )
         - on (job, instance, pool, vdev) group_left ()
         min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
@@ -320,7 +320,7 @@ groups:
       label_replace(label_join(
         max by (job, instance, pool, vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
         * on (job, instance, pool, vdev) group_left (class, disk)
-        max by (job, instance, pool, vdev, class, disk) (zfs_vdev_info{class=~"spare|cache"})
+        topk by (job, instance, pool, vdev) (1, zfs_vdev_info{class=~"spare|cache"})
         == 1
         unless on (job, instance, pool, vdev) zfs_vdev_aux{reason="spared"},
         "alert_id", "/", "job", "instance", "pool", "vdev"
@@ -519,7 +519,7 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, its time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])))
-        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
       )
       or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])))
     labels:

@@ -282,7 +282,7 @@ groups:
       # A new fault. If a plain rule of an earlier release had it, its time counts.
       or on (alertname, severity, alert_id) (
         0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-hosts",alert_state=~"fault"}[1ms])))
-        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
       )
       or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-hosts",alert_state=~"fault"}[1ms])))
     labels:

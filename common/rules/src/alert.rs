@@ -38,6 +38,9 @@ pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Op
         rule.expr = names.fill(&alert.expr)?;
         rule.wait = (alert.wait.0 > 0).then(|| format!("{}s", alert.wait.0));
         None
+    } else if let Some(fires) = &alert.fires {
+        rule.expr = names.fill(fires)?;
+        Some(observation(group, alert, values, &mut names)?)
     } else {
         rule.expr = format!("{}\nand {} >= {}", own(VALUE, alert), own(LASTED, alert), values.wait_seconds);
         // Prometheus drops a label whose value is empty.

@@ -132,8 +132,8 @@ impl Catalogue {
                 let alert = self.alerts.entry(source.name.clone()).or_insert(first);
                 ensure!(alert.set == set && alert.file == file, "{} is in two files", source.name);
                 ensure!(
-                    source.remembered != Some(false) || alert.fixed.is_some(),
-                    "{}: a rule that is not remembered needs `settings.fixed`",
+                    (source.remembered != Some(false) && source.fires.is_none()) || alert.fixed.is_some(),
+                    "{}: a rule that is not remembered, or has `fires`, needs `settings.fixed`",
                     source.name
                 );
                 let template = template(group, source, alert).with_context(|| source.name.clone())?;

@@ -80,7 +80,7 @@ last_over_time({lasted}[{MEMORY}]) + (
 # A new fault. If a plain rule of an earlier release had it, its time counts.
 or on {KEY} (
   {new}
-  + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+  + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{{alert_group=\"\",alert_id=\"\"}})
 )
 or on {KEY} {new}"
     );

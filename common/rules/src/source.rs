@@ -44,6 +44,8 @@ pub(crate) struct Alert {
     pub(crate) removed: Option<String>,
     /// False for a plain rule of Prometheus, which also works while nothing can be stored.
     pub(crate) remembered: Option<bool>,
+    /// The expression of the alerting rule, for an alert that must not go on while it is only remembered.
+    pub(crate) fires: Option<String>,
     pub(crate) labels: Labels,
     pub(crate) annotations: BTreeMap<String, String>,
 }

@@ -325,7 +325,16 @@ groups:
         # ended. There may be hundreds of info alerts: 1e10 is added to a time, and taken away again, to sort them last.
         settings: {fixed: the router learns from it that alerts arrive}
         expr: vector(1)
-        remembered: false
+        identity: []
+        healthy: vector(1)
+        # Its constant fault takes the way of every other through the recording rules, so it stops if no alert can fire: if the fault is
+        # not seen any more, or if it is not recalled. If nothing can be stored, it goes on, because PrometheusNotStoring says that.
+        fires: |-
+          group(
+            last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])
+            unless on () (gjallarhorn:alert:state{alertname="Watchdog"} offset 2m unless on () ${open})
+            or ${last} and on () absent(up)
+          )
         labels:
           severity: info
         annotations:

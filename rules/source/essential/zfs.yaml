@@ -15,7 +15,7 @@ groups:
       pool_removed: on (job, instance, pool) zfs_pool_removed_timestamp_seconds
       # A pool in one of these states has not recovered from anything.
       out_of_service: zfs_pool_state{state!~"online|degraded"} == 1
-      disks: max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+      disks: topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
       disk_errors: |-
         sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
         * on (job, instance, pool, vdev) group_left (disk) ${disks}
@@ -376,7 +376,7 @@ groups:
             ${disk_errors}
           )
           * on (job, instance, pool, vdev) group_left (state) (
-            max by (job, instance, pool, vdev, state) (zfs_vdev_state{state="degraded"} == 1)
+            topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
             or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
           )
           > 0
@@ -449,7 +449,7 @@ groups:
         expr: |-
           max by (job, instance, pool, vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
           * on (job, instance, pool, vdev) group_left (class, disk)
-          max by (job, instance, pool, vdev, class, disk) (zfs_vdev_info{class=~"spare|cache"})
+          topk by (job, instance, pool, vdev) (1, zfs_vdev_info{class=~"spare|cache"})
           == 1
           unless on (job, instance, pool, vdev) zfs_vdev_aux{reason="spared"}
         identity: [job, instance, pool, vdev]

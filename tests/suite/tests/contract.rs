@@ -13,7 +13,7 @@ use gjallarhorn_router::pages::wall::tiles as wall;
 use gjallarhorn_router::targets::discord::request;
 use gjallarhorn_suite::contract::known_metrics::KnownMetrics;
 use gjallarhorn_suite::contract::rules::Alert;
-use gjallarhorn_suite::contract::{alerts, inhibitions, line, rule_tests, rules};
+use gjallarhorn_suite::contract::{alerts, inhibitions, joins, line, rule_tests, rules};
 use gjallarhorn_suite::tree;
 use gjallarhorn_xtask::alerts::{preview, previews};
 
@@ -54,6 +54,11 @@ fn the_rules_have_only_keys_that_an_old_operator_knows() -> Result<()> {
 fn every_alert_uses_known_metrics_and_labels() -> Result<()> {
     let metrics = KnownMetrics::of_checkout()?;
     check_all(|alert| alerts::check_queries(alert, &metrics))
+}
+
+#[test]
+fn no_second_series_makes_a_join_fail() -> Result<()> {
+    check_all(|alert| joins::check(&alert.name, &alert.expr))
 }
 
 #[test]

@@ -38,7 +38,9 @@ fn rules() -> Result<Value> {
     let coverage = groups("backup.yaml")?.into_iter().find(|group| group["name"] == "gjallarhorn-backup-coverage");
     let watching = groups("watching.yaml")?;
     let all = watching.iter().filter_map(|group| group["rules"].as_array()).flatten();
-    let watchdog: Vec<_> = all.filter(|rule| rule["alert"] == "Watchdog").collect();
+    let mut watchdog: Vec<_> = all.filter(|rule| rule["alert"] == "Watchdog").cloned().collect();
+    // Only its evidence matters here.
+    watchdog.iter_mut().for_each(|rule| rule["expr"] = "vector(1)".into());
     Ok(json!({"groups": [coverage.context("the group")?, {"name": "watchdog", "rules": watchdog}]}))
 }
 

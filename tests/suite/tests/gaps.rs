@@ -76,8 +76,10 @@ impl Rules {
         let own = rules.iter().filter(|rule| rule["labels"]["severity"] == case.severity);
         let alert = own.clone().find(|rule| rule["alert"].is_string()).context("no such severity")?;
         let wait = alert["for"].as_str().or(alert["expr"].as_str()).and_then(|text| text.rsplit(' ').next());
-        let watchdog: Vec<&Value> =
-            groups.iter().flat_map(rules_of).filter(|rule| rule["alert"] == "Watchdog").collect();
+        let mut watchdog: Vec<Value> =
+            groups.iter().flat_map(rules_of).filter(|rule| rule["alert"] == "Watchdog").cloned().collect();
+        // Only its evidence matters here, and its recording rules would double the time.
+        watchdog.iter_mut().for_each(|rule| rule["expr"] = "vector(1)".into());
         Ok(Self {
             wait: wait.context("its wait")?.trim_end_matches('s').parse()?,
             tells_removal: own.filter_map(|rule| rule["expr"].as_str()).any(|expr| expr.contains("\"removed\", \"\"")),

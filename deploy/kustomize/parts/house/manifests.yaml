@@ -55,7 +55,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-certificates",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-certificates",alert_state=~"fault"}[1ms])))
         labels:
@@ -204,7 +204,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-disks",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-disks",alert_state=~"fault"}[1ms])))
         labels:
@@ -405,7 +405,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-gitops",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-gitops",alert_state=~"fault"}[1ms])))
         labels:
@@ -816,7 +816,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-hosts",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-hosts",alert_state=~"fault"}[1ms])))
         labels:
@@ -1419,7 +1419,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-kubernetes",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-kubernetes",alert_state=~"fault"}[1ms])))
         labels:
@@ -1745,7 +1745,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-stores",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-stores",alert_state=~"fault"}[1ms])))
         labels:
@@ -1928,7 +1928,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-watchers",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house-watchers",alert_state=~"fault"}[1ms])))
         labels:

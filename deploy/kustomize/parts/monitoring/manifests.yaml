@@ -852,7 +852,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup",alert_state=~"fault"}[1ms])))
         labels:
@@ -1461,7 +1461,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup-coverage",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-backup-coverage",alert_state=~"fault"}[1ms])))
         labels:
@@ -1806,7 +1806,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-datasets",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-datasets",alert_state=~"fault"}[1ms])))
         labels:
@@ -2107,7 +2107,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-hosts",alert_state=~"fault"}[1ms])))
         labels:
@@ -2537,7 +2537,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-house",alert_state=~"fault"}[1ms])))
         labels:
@@ -3048,7 +3048,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-microk8s",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-microk8s",alert_state=~"fault"}[1ms])))
         labels:
@@ -3374,7 +3374,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-node",alert_state=~"fault"}[1ms])))
         labels:
@@ -3664,7 +3664,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-pi",alert_state=~"fault"}[1ms])))
         labels:
@@ -3874,7 +3874,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-prometheus",alert_state=~"fault"}[1ms])))
         labels:
@@ -4517,7 +4517,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-quorum",alert_state=~"fault"}[1ms])))
         labels:
@@ -5342,7 +5342,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-smart",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-smart",alert_state=~"fault"}[1ms])))
         labels:
@@ -5942,6 +5942,24 @@ spec:
           severity: warning
         record: gjallarhorn:alert:observed
       - expr: |-
+          label_replace(label_join(
+            vector(1),
+            "alert_id", "/"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="Watchdog",severity="info"}
+            and on () (
+              vector(1)
+            ),
+            "alert_state", "healthy", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-watching
+          alertname: Watchdog
+          severity: info
+        record: gjallarhorn:alert:observed
+      - expr: |-
           # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
           last_over_time(gjallarhorn:alert:lasted{alert_group="gjallarhorn-watching"}[1d]) + (
             time() - gjallarhorn:alert:open{alert_group="gjallarhorn-watching"}
@@ -5952,7 +5970,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-watching",alert_state=~"fault"}[1ms])))
         labels:
@@ -6266,7 +6284,12 @@ spec:
           runbook_url: /runbooks/Watchdog
           summary: 'prometheus: alerts get from the rules to the router (heartbeat, always
             on)'
-        expr: vector(1)
+        expr: |-
+          group(
+            last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])
+            unless on () (gjallarhorn:alert:state{alertname="Watchdog"} offset 2m unless on () gjallarhorn:alert:open{alertname="Watchdog",severity="info"})
+            or last_over_time(gjallarhorn:alert:value{alertname="Watchdog",severity="info"}[1d]) and on () absent(up)
+          )
         labels:
           severity: info
     -
@@ -6423,7 +6446,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-router",alert_state=~"fault"}[1ms])))
         labels:
@@ -6685,7 +6708,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs-io",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs-io",alert_state=~"fault"}[1ms])))
         labels:
@@ -7024,17 +7047,17 @@ spec:
           label_replace(label_join(
             (
               sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-              * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
             )
             * on (job, instance, pool, vdev) group_left (state) (
-              max by (job, instance, pool, vdev, state) (zfs_vdev_state{state="degraded"} == 1)
+              topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
               or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
             )
             > 0
             # Once the alert fires, this keeps it firing.
             or on (job, instance, pool, vdev) (
               sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-              * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"}) > 0
+              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0
             )
             and on (job, instance, pool, vdev) (
               gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
@@ -7063,7 +7086,7 @@ spec:
           label_replace(label_join(
             (
               zfs_vdev_slow_ios_total
-              * on (job, instance, pool, vdev) group_left (disk) max by (job, instance, pool, vdev, disk) (zfs_vdev_info{type=~"disk|file"})
+              * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
             )
             - on (job, instance, pool, vdev) group_left ()
             min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
@@ -7098,7 +7121,7 @@ spec:
           label_replace(label_join(
             max by (job, instance, pool, vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
             * on (job, instance, pool, vdev) group_left (class, disk)
-            max by (job, instance, pool, vdev, class, disk) (zfs_vdev_info{class=~"spare|cache"})
+            topk by (job, instance, pool, vdev) (1, zfs_vdev_info{class=~"spare|cache"})
             == 1
             unless on (job, instance, pool, vdev) zfs_vdev_aux{reason="spared"},
             "alert_id", "/", "job", "instance", "pool", "vdev"
@@ -7297,7 +7320,7 @@ spec:
           # A new fault. If a plain rule of an earlier release had it, its time counts.
           or on (alertname, severity, alert_id) (
             0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])))
-            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE)
+            + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
           )
           or on (alertname, severity, alert_id) 0 * group without (alert_state) (topk by (alertname, severity, alert_id) (1, last_over_time(gjallarhorn:alert:observed{alert_group="gjallarhorn-zfs",alert_state=~"fault"}[1ms])))
         labels:

@@ -55,7 +55,9 @@ fn alerts(file: &include_dir::File<'_>) -> Option<Vec<Alert>> {
         let mut labels = rule.labels.clone();
         labels.retain(|_, value| !value.contains("{{"));
         labels.insert("alertname".into(), name.clone());
-        let has_records = rules.iter().any(|rule| rule.alert.is_none() && rule.labels.get("alertname") == Some(&name));
+        // The Watchdog of earlier releases fires without any.
+        let is_record = |rule: &Rule| rule.alert.is_none() && rule.labels.get("alertname") == Some(&name);
+        let has_records = name != WATCHDOG && rules.iter().any(is_record);
         Some(Alert { name, file: path.clone(), labels, has_evidence: has_evidence(&rule.annotations), has_records })
     };
     Some(rules.iter().filter_map(alert).collect())
