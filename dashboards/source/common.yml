@@ -54,6 +54,10 @@ terms:
 
   # Alerts. The rule files of earlier releases have no `gjallarhorn:alert:state`; then no alert is shown as "no data".
 
+  # Our Watchdog. That of kube-prometheus-stack has the severity `none`.
+  watchdog: ALERTS{alertname="Watchdog",alertstate="firing",severity="info"}
+  # It has passed through the recording rules, so alerts can fire. That of earlier releases does not show this.
+  proven: gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"} and on () @watchdog
   firing: ALERTS{@host,alertstate="firing",alertname!~"Watchdog|InfoInhibitor",severity=~"%1"}
   without_data: >-
     @firing(%1) and ignoring (alertstate, alert_id, alert_group, alert_state) gjallarhorn:alert:state{alert_state="no_data"}
@@ -70,7 +74,7 @@ terms:
       "where", " ", "instance", "ups", "pool", "device", "namespace", "name", "app", "pod", "persistentvolumeclaim", "cronjob",
       "target", "item", "role", "source", "check", "node", "cluster"
     ), "alert", "", "alertname"))
-    or on () label_replace(0 * group(ALERTS{alertname="Watchdog",alertstate="firing"}) unless on () @gaps(.*), "alert", "-", "", "")
+    or on () label_replace(0 * group(@proven) unless on () @gaps(.*), "alert", "-", "", "")
 
   # Pools and backups. %1 is `@` or `@host`.
 

@@ -11,8 +11,8 @@ rows:
       - kind: stat
         title: The house
         about: >-
-          The most severe alert that fires. The alert Watchdog fires all the time; without it, alerts do not work. "All is well" also needs
-          data from every target of Prometheus.
+          The most severe alert that fires. Gjallarhorn's alert Watchdog fires all the time; without it, alerts do not work. "All is well"
+          also needs the rules of 0.3.0 or later, and data from every target of Prometheus.
         words:
           0: All is well green
           1: A fault, no alert yet yellow
@@ -23,9 +23,9 @@ rows:
         ask:
           - expr: >-
               5 * group(@firing(critical))
-              or 4 * group(absent(ALERTS{alertstate="firing",alertname="Watchdog"}))
+              or 4 * group(absent(@watchdog))
               or 3 * group(@firing(warning))
-              or 2 * group(@gaps(.*) or up == 0 or gjallarhorn:alert:state{alert_state="no_data"})
+              or 2 * group(@gaps(.*) or up == 0 or gjallarhorn:alert:state{alert_state="no_data"} or absent(@proven))
               or group(@pending)
               or 0 * group(@active(.*))
             gaps: up == 0

@@ -27,7 +27,7 @@ rows:
             legend: Sources unreadable
             steps: [green, orange 1]
             gaps: "@down($role)"
-          - expr: count(@firing(.*)) or 0 * group(ALERTS{alertname="Watchdog",alertstate="firing"})
+          - expr: count(@firing(.*)) or 0 * group(@proven)
             legend: Alerts that fire
             steps: [green, orange 1]
       - kind: table

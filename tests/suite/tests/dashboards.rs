@@ -24,7 +24,7 @@ const ALERTS: &str = "families:
   - name: gjallarhorn:alert:state
     from: rules
     version: this checkout
-    labels: {alert_state: [fault, no_data], alert_id: any, alert_group: any, severity: any, job: any, instance: any}
+    labels: {alertname: any, alert_state: [fault, no_data], alert_id: any, alert_group: any, severity: any, job: any, instance: any}
 ";
 
 fn folder() -> PathBuf {

@@ -11,11 +11,13 @@ use serde_json::Value;
 use super::house::{Situation, Stored};
 
 /// The name of a situation, its file, for how many seconds it has lasted, and the colours that no panel may have.
-const SITUATIONS: [(&str, &str, u64, &[&str]); 6] = [
+const SITUATIONS: [(&str, &str, u64, &[&str]); 8] = [
     ("healthy", include_str!("situations/healthy.txt"), 900, &["<red>", "<orange>", "<yellow>"]),
     ("trouble", include_str!("situations/trouble.txt"), 900, &[]),
     ("some down", include_str!("situations/some-down.txt"), 900, &[]),
     ("unreadable", include_str!("situations/unreadable.txt"), 900, &[]),
+    ("foreign Watchdog", include_str!("situations/foreign-watchdog.txt"), 900, &[]),
+    ("unproven", include_str!("situations/unproven.txt"), 900, &[]),
     ("all down", include_str!("situations/all-down.txt"), 900, &["<green>"]),
     // Stored samples have no stale markers, as after a restart of Prometheus: the healthy values are still found.
     ("just down", include_str!("situations/all-down.txt"), 120, &["<green>"]),

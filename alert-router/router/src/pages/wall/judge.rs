@@ -15,9 +15,10 @@ use crate::api::prometheus::Series;
 use crate::pages::runbooks;
 
 /// The three have different labels, so `or` keeps all series. Info alerts colour nothing, and there may be thousands about data without a
-/// backup.
+/// backup. The state of the Watchdog proves that alerts can fire.
 pub(super) const QUERY: &str = "ALERTS{alertname!=\"BackupMissing\"} \
-    or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"}";
+    or gjallarhorn:alert:state{severity!=\"info\"} or gjallarhorn:alert:last_seen{severity!=\"info\"} \
+    or gjallarhorn:alert:state{alertname=\"Watchdog\"}";
 /// The most alerts that are kept for a tile.
 const MAX_ALERTS: usize = 20;
 /// The labels that only some of the three have.

@@ -19,7 +19,8 @@ const DEADLINE: Duration = Duration::from_secs(4);
 const LIMIT_BYTES: usize = 2 << 20;
 
 /// The alert Watchdog always fires, so without it no other alert can be there.
-const NO_RULES: &str = "Prometheus has just started, or the alert rules are not loaded.";
+const NO_RULES: &str =
+    "Prometheus has just started, or the alert rules are not loaded, cannot fire or are older than 0.3.0.";
 
 /// What Prometheus said last.
 #[derive(Clone, Debug, Default)]

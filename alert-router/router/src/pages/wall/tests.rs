@@ -27,7 +27,8 @@ fn recorded(alerts: &[Value]) -> Vec<Vec<Series>> {
     let tank = json!({"instance": "odin:19134", "pool": "tank"});
     let usb = json!({"instance": "odin:19134", "pool": "usb"});
     let watchdog = json!({"alertname": "Watchdog", "alertstate": "firing", "severity": "info"});
-    let alerts = alerts.iter().cloned().chain([watchdog]).map(|labels| (labels, "1"));
+    let proof = json!({"alertname": "Watchdog", "alert_state": "fault", "severity": "info"});
+    let alerts = alerts.iter().cloned().chain([proof, watchdog]).map(|labels| (labels, "1"));
     let responses = [
         vec![(tank.clone(), "2"), (usb.clone(), "NaN")],
         vec![(tank, "0.6149"), (usb, "NaN")],
@@ -215,6 +216,10 @@ fn nothing_is_green_without_alert_rules() {
     let mut responses = recorded(&[json!({"alertname": "Watchdog", "alertstate": "firing", "severity": "none"})]);
     responses.last_mut().unwrap().pop();
     assert!(!super::tiles::tiles(&responses).1, "the Watchdog of another project counts");
+
+    let mut responses = recorded(&[]);
+    responses.last_mut().unwrap().remove(0);
+    assert!(!super::tiles::tiles(&responses).1, "a Watchdog that has not passed the recording rules counts");
 }
 
 #[test]

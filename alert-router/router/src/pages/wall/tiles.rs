@@ -1,6 +1,6 @@
 //! Makes the tiles of the wall page from the responses of Prometheus.
 //!
-//! A tile has the colour of the alerts about it; a pending one counts as a warning. It is green only if alert rules are loaded, all its
+//! A tile has the colour of the alerts about it; a pending one counts as a warning. It is green only if alerts can fire, all its
 //! numbers are there, and none of them is bad news.
 
 use std::collections::BTreeMap;
@@ -17,8 +17,8 @@ pub fn queries() -> Vec<String> {
     QUERIES.iter().map(Query::text).chain([judge::QUERY.to_owned()]).collect()
 }
 
-/// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether the alert rules are
-/// loaded; without them no tile is green.
+/// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether alerts can fire: the Watchdog has passed
+/// through the recording rules. Without that no tile is green.
 #[must_use]
 pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
     let mut tiles = BTreeMap::new();
@@ -28,7 +28,10 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
     let alerts = responses.get(QUERIES.len()).map_or(&[][..], Vec::as_slice);
     // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our rules.
     let has = |alert: &Series, label: &str, value: &str| alert.metric.get(label).is_some_and(|found| found == value);
-    let has_rules = alerts.iter().any(|alert| has(alert, "alertname", "Watchdog") && has(alert, "severity", "info"));
+    let watchdog =
+        || alerts.iter().filter(|alert| has(alert, "alertname", "Watchdog") && has(alert, "severity", "info"));
+    let has_rules = watchdog().any(|alert| has(alert, "alertstate", "firing"))
+        && watchdog().any(|alert| has(alert, "alert_state", "fault"));
     for tile in tiles.values_mut() {
         let best = if has_rules { State::Ok } else { State::Unknown };
         tile.state = tile.facts.iter().map(|(fact, value)| fact.state(*value)).fold(best, State::max);
