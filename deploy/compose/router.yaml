@@ -5,6 +5,8 @@ listen: [":19193"]
 login: true
 prometheus: http://prometheus:9090
 alertmanagers: [http://alertmanager:9093]
+senders: {alertmanager: {expect_rules: true}}
+timing: {watchdog_after: 5m}
 endpoint:
   bearer_token_files: [/run/secrets/token]
 discord:

@@ -2,6 +2,7 @@
 
 use crate::apply;
 use crate::apply::format_1::Format1Event;
+use crate::chain::ChainBreak;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::learned::Learned;
@@ -113,7 +114,7 @@ impl Engine {
     /// The event that announces the targets and senders of the policy.
     pub fn configured(&self) -> Event {
         let targets = self.policy.targets.keys().cloned().collect();
-        Event::Configured { targets, senders: self.policy.silent_after.keys().cloned().collect() }
+        Event::Configured { targets, senders: self.policy.expected_senders().cloned().collect() }
     }
 
     /// The current policy.
@@ -179,6 +180,19 @@ impl Engine {
     pub fn learn(&self, view: &PartnerView) -> Option<Event> {
         let learned: Learned = partner::learn(&self.state, &self.policy, view)?;
         Some(Event::Learned { learned: Box::new(learned) })
+    }
+
+    /// The event that follows from asking Alertmanager for this project's Watchdog alert, if any. Ask about twice a minute.
+    ///
+    /// `found` is `None` if it has the alert, and `has_other_watchdog` says whether it has that of another project. The finding is
+    /// about the only sender with a Watchdog alert, or else about `usual_sender`.
+    pub fn probed(&self, usual_sender: &str, found: Option<ChainBreak>, has_other_watchdog: bool) -> Option<Event> {
+        self.state.probed(&self.policy, usual_sender, found, has_other_watchdog)
+    }
+
+    /// Whether this project's Watchdog alert is expected of a sender, and only others arrive.
+    pub fn lacks_rules(&self, source: &str) -> bool {
+        self.state.senders.get(source).is_some_and(|sender| sender.without_rules_since.is_some())
     }
 
     /// Whether the partner of the policy has ever answered.

@@ -91,6 +91,7 @@ pub enum Event {
         alerts: Vec<AlertKey>,
     },
     /// Alertmanager's API has this Watchdog alert. Its evidence counts, but it does not show that webhooks arrive.
+    /// [`crate::Engine::probed`] also says with this event that the API lacks the alert.
     Reported {
         /// The configured name of the sender.
         source: String,

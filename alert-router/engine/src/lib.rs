@@ -88,6 +88,7 @@
 //! `partner` compares the state with that of a second router.
 
 mod apply;
+mod chain;
 mod decision;
 mod describe;
 mod ending;
@@ -108,6 +109,7 @@ mod time;
 pub mod webhook;
 
 pub use apply::format_1::Format1Event;
+pub use chain::{ChainBreak, is_our_watchdog};
 pub use decision::{Decision, DecisionKind};
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
 pub use event::{Event, Outcome, Suppression};

@@ -20,6 +20,7 @@ impl State {
     pub(crate) fn tick(&mut self, context: &mut Context<'_>) {
         let (at, policy) = (context.at, context.policy);
         self.report_silent_senders(context);
+        self.repeat_own_alerts(context);
         self.end_maintenance(context, |_, until| until <= at);
         let due = self.index.reviews.iter().take_while(|(review_at, _)| *review_at <= at);
         let due: Vec<GroupId> = due.map(|(_, id)| id.clone()).collect();
@@ -52,6 +53,7 @@ impl State {
             first_expiry(&self.index.finished, KEEP_FINISHED),
             self.index.reviews.first().map(|(review_at, _)| *review_at),
             self.maintenance.values().min().copied(),
+            self.own_repeats(policy).map(|(_, due)| due).min(),
         ];
         silences.map(|timeout| timeout.expires_at).chain(groups.into_iter().flatten()).min()
     }
@@ -138,6 +140,7 @@ impl State {
             sender.watchdogs.iter_mut().chain(&mut sender.without_rules_since).for_each(shift);
             sender.heartbeats.iter_mut().for_each(|heartbeat| heartbeat.shift(by_ms));
         }
+        self.outage.iter_mut().flat_map(|outage| [&mut outage.since, &mut outage.found_at]).for_each(shift);
         self.maintenance.values_mut().for_each(shift);
         self.partner.orders.values_mut().for_each(|order| shift(&mut order.until));
         self.target_states.values_mut().for_each(|target_state| target_state.shift(by_ms));

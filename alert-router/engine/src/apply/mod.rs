@@ -1,11 +1,11 @@
 //! Changes the state: applies a webhook, the outcome of an attempt, the passing of time, or a new configuration.
 //!
-//! [`apply`] hands each kind of event to its file. The other files help them: `group_update` applies a webhook to its group,
-//! `merge` merges one of its alerts,
-//! `successor` finds the alert that a new one replaces, `changes` collects what a webhook changed, `inhibit` decides which alerts another one explains, `own_alerts` makes the router's own
-//! alerts, `reminder` decides about reminders, and `table` keeps the index of the groups. `evidence` reads a webhook for what it proves,
-//! `unknown` decides about alerts without fresh data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has,
-//! with the answers that `scrape` stores.
+//! [`apply`] hands each kind of event to its file. The other files help them: `group_update` applies a webhook to its group, `merge`
+//! merges one of its alerts, `successor` finds the alert that a new one replaces, `changes` collects what a webhook changed, `inhibit`
+//! decides which alerts another one explains, `own_alerts` makes the router's own alerts, `silence` those about a broken chain, `reminder`
+//! decides about reminders, and `table` keeps the index of the groups. `evidence` reads a webhook for what it proves, `unknown` decides
+//! about alerts without fresh data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has, with the
+//! answers that `scrape` stores.
 
 mod acknowledge;
 mod changes;
@@ -24,11 +24,13 @@ mod own_alerts;
 mod partner;
 mod reminder;
 mod scrape;
+mod silence;
 mod successor;
 mod table;
 mod unknown;
 mod webhook;
 
+use crate::chain;
 use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
 use crate::names::{DeliveryId, TargetName};
@@ -77,8 +79,14 @@ pub(crate) fn apply(state: &mut State, policy: &Policy, at: Timestamp, event: &E
         Event::Maintenance { host, until } => state.order_maintenance(context, host, *until),
         Event::Gone { source, alerts } => state.end_gone(context, source, alerts),
         Event::Listed { source, alerts } => state.record_listed(context, source, alerts),
+        Event::Reported { source, watchdog } if chain::is_finding(watchdog) => {
+            state.record_finding(context, source, chain::finding(watchdog));
+        }
         Event::Reported { source, watchdog } => state.read_listed_watchdog(context, source, watchdog),
-        Event::Removed { group } => state.remove_unknown(context, group),
+        Event::Removed { group } => {
+            state.remove_unknown(context, group);
+            state.forget_sender(context, group);
+        }
         Event::Acknowledged { group } => state.acknowledge(context, group),
         Event::Unacknowledged { group } => state.unacknowledge(context, group),
         Event::Suppressed { group, suppression } => state.suppress(context, group, *suppression),
@@ -120,6 +128,7 @@ impl State {
         self.rebuild_index(policy);
         self.review_inhibitions(context);
         self.forget_other_partners(context);
+        self.forget_stopped_targets(context, targets);
     }
 }
 

@@ -1,19 +1,22 @@
-//! Alerts about the router's own state: silent senders, missing rules, unreadable webhooks, stopped targets, a full table of
-//! groups. They are processed like the alerts of a webhook.
+//! Alerts about the router's own state: unreadable webhooks, stopped targets, a full table of groups, and those of `silence` and
+//! `partner`. They are processed like the alerts of a webhook. No sender repeats them, so a timer repeats the critical ones.
+
+use std::time::Duration;
 
 use super::{Context, ReceivedWebhook};
 use crate::decision::DecisionKind;
-use crate::describe::causes::SILENT;
+use crate::ending::Ending;
 use crate::names::{DeliveryId, GroupId, TargetName, hash};
 use crate::policy::{Policy, RouteMatch, Severity};
-use crate::state::heartbeat::LONG_ENOUGH;
-use crate::state::{OWN_SOURCE, SenderState, State};
-use crate::text::{day_and_time, duration};
+use crate::state::{Group, OWN_SOURCE, State};
+use crate::text::day_and_time;
 use crate::time::Timestamp;
 use crate::webhook::{Alert, Labels, Status, Webhook};
 
 /// The beginning of the label `about` of an alert about a target.
 const TARGET: &str = "target/";
+/// The longest time until a critical own alert is repeated, and its texts with it.
+const REPEAT: Duration = Duration::from_secs(3600);
 
 /// An own alert is sent to every target but the one that it is about.
 pub(super) fn route(labels: &Labels, policy: &Policy) -> RouteMatch {
@@ -58,39 +61,6 @@ impl OwnAlert<'_> {
 
 fn to_labels<'a>(pairs: impl IntoIterator<Item = (&'a str, &'a str)>) -> Labels {
     pairs.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
-}
-
-fn sender_silent(sender: &str, since: Timestamp, at: Timestamp) -> OwnAlert<'static> {
-    OwnAlert {
-        name: "SenderSilent",
-        severity: Severity::Critical,
-        about: format!("{SILENT}{sender}"),
-        summary: format!(
-            "{sender}: silent for {}, alerts may be missing. Check that Prometheus and Alertmanager run",
-            duration(at.since(since))
-        ),
-        action: "Check that Prometheus and Alertmanager run, and that they reach the router".to_owned(),
-        resolved: format!("alerts from {sender} arrive again"),
-        description: None,
-        host: None,
-    }
-}
-
-fn rules_missing(sender: &str) -> OwnAlert<'static> {
-    OwnAlert {
-        name: "RulesMissing",
-        severity: Severity::Warning,
-        about: format!("rules/{sender}"),
-        summary: format!("{sender}: Gjallarhorn's alert rules are not loaded, nothing is watched. Check their labels"),
-        action: "Give the rules and monitors the label that `kubectl get prometheus -A -o yaml` shows below `ruleSelector`. In the \
-                 chart that is `monitoring.labels`"
-            .to_owned(),
-        resolved: format!("{sender}: Gjallarhorn's alert rules are loaded"),
-        description: Some(
-            "Prometheus sends only the Watchdog alert of another project. Without the operator, check `rule_files` in prometheus.yml.",
-        ),
-        host: None,
-    }
 }
 
 fn webhooks_unreadable<'a>(sender: &str, reason: &'a str) -> OwnAlert<'a> {
@@ -149,9 +119,7 @@ impl State {
     /// Processes an own alert as if it had arrived in a webhook. The end of one that does not fire is ignored.
     pub(super) fn receive_own_alert(&mut self, context: &mut Context<'_>, own_alert: &OwnAlert<'_>, status: Status) {
         let mut alert = own_alert.alert(status, context.at);
-        let id = GroupId(hash([OWN_SOURCE, "", &own_alert.about]));
-        let group = self.groups.get(&id).or_else(|| self.groups.get(self.aliases.get(&id)?));
-        match group.and_then(|group| group.firing().next()) {
+        match self.own_group(&own_alert.about).and_then(|(_, group)| group.firing().next()) {
             Some(firing) => alert.starts_at = firing.key.starts_at,
             None if status == Status::Resolved => return,
             None => {}
@@ -167,67 +135,42 @@ impl State {
         self.receive_alerts(context, &received, &webhook.alerts.iter().collect::<Vec<_>>());
     }
 
+    /// The group of the own alerts with this label `about`.
+    pub(super) fn own_group(&self, about: &str) -> Option<(&GroupId, &Group)> {
+        let id = GroupId(hash([OWN_SOURCE, "", about]));
+        self.groups.get_key_value(&id).or_else(|| self.groups.get_key_value(self.aliases.get(&id)?))
+    }
+
+    /// The groups of critical own alerts, each with the time at which it is repeated.
+    pub(super) fn own_repeats<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = (&'a GroupId, Timestamp)> {
+        let own = self.index.own_alerts.iter().filter_map(|id| self.groups.get_key_value(id));
+        own.filter(|(_, group)| group.open && group.severity() == Severity::Critical).map(|(id, group)| {
+            let reminder = group.next_reminder_at(policy).filter(|due| *due > group.last_webhook_at);
+            let latest = group.last_webhook_at.after(REPEAT);
+            (id, reminder.map_or(latest, |due| due.min(latest)))
+        })
+    }
+
+    /// Repeats the own alerts for which it is time, as Alertmanager repeats others.
+    pub(super) fn repeat_own_alerts(&mut self, context: &mut Context<'_>) {
+        let due = self.own_repeats(context.policy).filter(|(_, due)| *due <= context.at);
+        for id in due.map(|(id, _)| id.clone()).collect::<Vec<GroupId>>() {
+            self.update_group(context.policy, &id, |group| {
+                group.last_webhook_at = context.at;
+                group.remind_if_due(context, &id, "it still fires");
+            });
+            if let Some(sender) = self.groups.get(&id).and_then(Group::silent_sender).map(str::to_owned) {
+                self.describe_silence(context, &sender);
+            }
+        }
+    }
+
     /// Says until when a host is under maintenance, or with `None` that it no longer is.
     pub(super) fn announce_maintenance(&mut self, context: &mut Context<'_>, host: &str, until: Option<Timestamp>) {
         if self.knows_unknown {
             let time = day_and_time(until.unwrap_or(context.at), context.at, &context.policy.zone);
             let status = if until.is_some() { Status::Firing } else { Status::Resolved };
             self.receive_own_alert(context, &maintenance(host, &time), status);
-        }
-    }
-
-    /// Reports the senders that have been silent for too long.
-    pub(super) fn report_silent_senders(&mut self, context: &mut Context<'_>) {
-        let (mut silent, started_at) = (Vec::new(), self.started_at);
-        for (name, sender) in self.senders.iter().filter(|(_, sender)| !sender.silent) {
-            if let Some(since) = sender.silent_since(name, context.at, context.policy, started_at) {
-                silent.push((name.clone(), since));
-            }
-        }
-        for (name, since) in silent {
-            self.report_silent_sender(context, &name, since);
-        }
-    }
-
-    /// Reports a sender whose last webhook arrived at `since`.
-    pub(super) fn report_silent_sender(&mut self, context: &mut Context<'_>, name: &str, since: Timestamp) {
-        let new = || SenderState { last_webhook_at: since, ..SenderState::default() };
-        self.senders.entry(name.to_owned()).or_insert_with(new).silent = true;
-        let reason = format!("the last webhook of {name} arrived {} ago", duration(context.at.since(since)));
-        context.log.record(DecisionKind::SenderSilent, reason);
-        self.receive_own_alert(context, &sender_silent(name, since, context.at), Status::Firing);
-        self.doubt_silent_sender(context, name, since);
-    }
-
-    /// Ends the alert about a silent sender if its webhooks, and its Watchdog alert if one is expected, arrive again.
-    pub(super) fn end_silence(&mut self, context: &mut Context<'_>, name: &str) {
-        let started_at = self.started_at;
-        let Some(sender) = self.senders.get_mut(name) else { return };
-        if sender.silent && sender.silent_since(name, context.at, context.policy, started_at).is_none() {
-            sender.silent = false;
-            context.log.record(DecisionKind::SenderBack, format!("webhooks of {name} arrive again"));
-            self.receive_own_alert(context, &sender_silent(name, context.at, context.at), Status::Resolved);
-            self.trust_sender(context, name);
-        }
-    }
-
-    /// After a Watchdog alert: reports that only those of other projects have arrived for a while, or that this is over.
-    pub(super) fn check_rules(&mut self, context: &mut Context<'_>, name: &str, watchdogs: &[&Alert]) {
-        // That of earlier releases has no evidence.
-        let is_ours =
-            |alert: &&Alert| alert.annotations.get("runbook_url").is_some_and(|url| url.contains("/runbooks/Watchdog"));
-        let are_loaded = watchdogs.iter().any(is_ours) || self.heartbeats(context, name).show_rules();
-        let Some(sender) = self.senders.get_mut(name) else { return };
-        let mut alert = rules_missing(name);
-        if !are_loaded && context.policy.expect_rules.iter().any(|expected| expected == name) {
-            if context.at.since(*sender.without_rules_since.get_or_insert(context.at)) >= LONG_ENOUGH {
-                self.receive_own_alert(context, &alert, Status::Firing);
-            }
-        } else if sender.without_rules_since.take().is_some() {
-            if !are_loaded {
-                alert.resolved = format!("{name}: Gjallarhorn's alert rules are no longer expected");
-            }
-            self.receive_own_alert(context, &alert, Status::Resolved);
         }
     }
 
@@ -263,6 +206,18 @@ impl State {
     pub(super) fn report_stopped_target(&mut self, context: &mut Context<'_>, target: &TargetName, reason: &str) {
         context.log.record(DecisionKind::TargetStopped, reason).target(target).alerts([]);
         self.receive_own_alert(context, &target_stopped(target, reason), Status::Firing);
+    }
+
+    /// Ends the alerts about stopped targets that are no longer in the configuration. That is no recovery.
+    pub(super) fn forget_stopped_targets(&mut self, context: &mut Context<'_>, configured: &[TargetName]) {
+        let removed = self.target_states.iter_mut().filter(|(name, _)| !configured.contains(name));
+        let stopped = removed.filter_map(|(name, state)| state.stop_reason.take().map(|_| format!("{TARGET}{name}")));
+        let stopped: Vec<String> = stopped.collect();
+        let ids: Vec<GroupId> = stopped.iter().filter_map(|about| Some(self.own_group(about)?.0.clone())).collect();
+        let at = context.at;
+        self.judge(context, &ids, |alert, doubts| {
+            doubts.end(alert, (Ending::Removed, at), "the target is no longer in the configuration", at);
+        });
     }
 
     /// A stopped target was given a new configuration, or a person wants it to be tried again.

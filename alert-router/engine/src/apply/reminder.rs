@@ -6,7 +6,7 @@ use super::Context;
 use crate::decision::DecisionKind;
 use crate::event::Suppression;
 use crate::names::GroupId;
-use crate::policy::Severity;
+use crate::policy::{Policy, Severity};
 use crate::state::group::Refused;
 use crate::state::{Group, OWN_SOURCE, TrackedAlert};
 use crate::text::duration;
@@ -24,15 +24,13 @@ impl Group {
     pub(super) fn remind_if_due(&mut self, context: &mut Context<'_>, id: &GroupId, webhook_reason: &str) {
         let (at, policy) = (context.at, context.policy);
         self.acknowledged_at.take_if(|since| at.since(*since) >= ACKNOWLEDGED);
-        let deliveries = self.delivery_states.values().filter(|delivery| delivery.episode == self.episode);
-        let last_message = deliveries.filter_map(|delivery| delivery.sent_at).chain(self.reminded_at).max();
         let is_dropped = |alert: &TrackedAlert| policy.routes.can_drop() && policy.drops(&alert.labels.to_labels());
         let still_reported =
             self.uninhibited().any(|alert| !alert.absent && (self.source == OWN_SOURCE || !is_dropped(alert)));
         let severity = self.severity();
         let may_remind = self.open && still_reported && severity > Severity::Info && !self.is_acknowledged();
-        let Some(last_message) = last_message.filter(|_| may_remind) else { return };
-        let interval = self.reminder_interval.unwrap_or_else(|| policy.reminders.interval(severity));
+        let Some(last_message) = self.last_message_at().filter(|_| may_remind) else { return };
+        let interval = self.interval(policy);
         let elapsed = at.since(last_message);
         let is_quiet = severity < Severity::Critical && self.quiet_until(at, policy).is_some();
         if elapsed < interval - interval / 10 || is_quiet {
@@ -42,6 +40,22 @@ impl Group {
         let why = if webhook_reason.is_empty() { "the sender repeats it" } else { webhook_reason };
         let reason = format!("the last message was {} ago, and {why}", duration(elapsed));
         context.log.record(DecisionKind::Reminded, reason).group(id).alerts([]);
+    }
+
+    /// When [`Group::remind_if_due`] should be asked next, if nothing repeats the group; `None` before its first message.
+    pub(super) fn next_reminder_at(&self, policy: &Policy) -> Option<Timestamp> {
+        let acknowledged = self.acknowledged_at.filter(|_| self.is_acknowledged());
+        let due = self.last_message_at()?.after(self.interval(policy));
+        Some(acknowledged.map_or(due, |since| due.max(since.after(ACKNOWLEDGED))))
+    }
+
+    fn last_message_at(&self) -> Option<Timestamp> {
+        let deliveries = self.delivery_states.values().filter(|delivery| delivery.episode == self.episode);
+        deliveries.filter_map(|delivery| delivery.sent_at).chain(self.reminded_at).max()
+    }
+
+    fn interval(&self, policy: &Policy) -> Duration {
+        self.reminder_interval.unwrap_or_else(|| policy.reminders.interval(self.severity()))
     }
 
     fn remind(&mut self, at: Timestamp) {

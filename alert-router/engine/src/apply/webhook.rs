@@ -36,9 +36,10 @@ impl State {
         for watchdog in &watchdogs {
             self.read_watchdog(context, received.source, watchdog);
         }
-        if watchdogs.iter().any(|alert| alert.status == Status::Firing) {
+        let firing: Vec<&Alert> = watchdogs.iter().copied().filter(|alert| alert.status == Status::Firing).collect();
+        if !firing.is_empty() {
             self.record_watchdog(context, received.source);
-            self.check_rules(context, received.source, &watchdogs);
+            self.check_rules(context, received.source, &firing);
         }
         self.end_silence(context, received.source);
         self.record_receiver(received);

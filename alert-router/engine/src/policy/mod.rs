@@ -56,7 +56,7 @@ pub struct Policy {
     /// The senders whose Watchdog alert must be that of this project's rules.
     pub expect_rules: Vec<String>,
     /// How long the Watchdog alert may be missing once a sender has sent one; `None` for three times its usual interval, and at
-    /// least ten minutes.
+    /// least ten minutes. For the senders in `expect_rules` it counts from the start.
     pub watchdog_after: Option<Duration>,
     /// Where the router serves the runbooks of this project, for links in messages. Without it they lead to the repository.
     /// The name of a runbook replaces `{}`, or else is appended as a part of the path.
@@ -75,6 +75,21 @@ impl Policy {
     /// Whether a second router gets the same webhooks.
     pub fn is_pair(&self) -> bool {
         self.partner.as_ref().is_some_and(|partner| partner.role != PartnerRole::Witness)
+    }
+
+    /// The senders whose silence is reported even if they have never sent anything.
+    pub fn expected_senders(&self) -> impl Iterator<Item = &String> {
+        let is_awaited = |name: &&String| self.awaits_watchdog(name) && !self.silent_after.contains_key(*name);
+        self.silent_after.keys().chain(self.expect_rules.iter().filter(is_awaited))
+    }
+
+    pub(crate) fn expects_rules(&self, sender: &str) -> bool {
+        self.expect_rules.iter().any(|expected| expected == sender)
+    }
+
+    /// Whether the first Watchdog alert of a sender is due within `watchdog_after`. Without that, it may not be routed here.
+    pub(crate) fn awaits_watchdog(&self, sender: &str) -> bool {
+        self.watchdog_after.is_some() && self.expects_rules(sender)
     }
 
     pub(crate) fn is_standby(&self) -> bool {

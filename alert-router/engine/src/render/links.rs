@@ -8,7 +8,7 @@ use url::Url;
 use crate::describe;
 use crate::names::GroupId;
 use crate::policy::{Action, ActionLinks, Policy};
-use crate::state::{Group, OWN_SOURCE, TrackedAlert};
+use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
 
@@ -67,12 +67,12 @@ const VALID: Duration = Duration::from_secs(14 * 24 * 3600);
 
 /// The links with which a person acts on a group that fires.
 fn action_links(id: &GroupId, group: &Group, policy: &Policy, at: Timestamp) -> Vec<Link> {
-    let Some(links) = policy.action_links.as_ref().filter(|_| group.open && group.source != OWN_SOURCE) else {
+    let Some(links) = policy.action_links.as_ref().filter(|_| group.open && !group.is_notice()) else {
         return Vec::new();
     };
     let possible = Action::WITH_CLOSE.into_iter().filter(|action| match action {
         Action::Acknowledge => true,
-        Action::Silence => links.can_silence,
+        Action::Silence => links.can_silence && !group.is_own(),
         Action::Close => group.unknown().next().is_some(),
     });
     let url = |action| links.link(action, id, group.episode, at.after(VALID));

@@ -134,7 +134,7 @@ pub struct FiringGroup {
     pub shared_labels: Labels,
     /// Since when there is no data about its most severe alerts. `line` then says so.
     pub unknown_since: Option<Timestamp>,
-    /// How many of its alerts are unknown. [`crate::Event::Removed`] closes them.
+    /// How many of its alerts are unknown, or report a silent sender that may have been removed. [`crate::Event::Removed`] closes them.
     pub unknown_alerts: usize,
     /// The group under which it is listed: the one that inhibits all its alerts, or says why it is unknown.
     pub cause: Option<GroupId>,
@@ -163,7 +163,7 @@ pub(crate) fn firing_groups(state: &State, policy: &Policy) -> Vec<FiringGroup> 
                 host: describe::group_host(group),
                 shared_labels: shared_labels(group),
                 unknown_since: group.unknown_since(),
-                unknown_alerts: group.unknown().count(),
+                unknown_alerts: group.unknown().count() + usize::from(state.can_forget_sender(group, policy)),
                 cause: cause(state, &causes, id).cloned(),
                 inhibited: group.is_inhibited(),
             }

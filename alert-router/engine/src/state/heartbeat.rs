@@ -18,7 +18,7 @@ pub(crate) const REPLICA_LABELS: [&str; 3] = ["replica", "prometheus_replica", "
 /// How long Prometheus must run until an alert that it forgot fires again. It restores a `for` of ten minutes or more.
 pub(crate) const LONG_ENOUGH: Duration = Duration::from_secs(15 * 60);
 /// The intervals of a frequent Watchdog alert. A shorter one is that between the copies of two Alertmanagers.
-const FREQUENT: Range<Duration> = Duration::from_secs(45)..Duration::from_secs(200);
+pub(super) const FREQUENT: Range<Duration> = Duration::from_secs(45)..Duration::from_secs(200);
 /// The most Watchdog alerts of one sender that are stored.
 const MAX_HEARTBEATS: usize = 16;
 /// A Watchdog alert that is overdue for this long was removed.
@@ -125,11 +125,14 @@ impl SenderState {
         let timeout = self.watchdog_timeout(policy);
         let recent = self.heartbeats.iter().filter(|known| at.since(known.arrived_at) < timeout + REMOVED_AFTER);
         let runs = |known: &Heartbeat| !known.has_ended && at.since(known.arrived_at) < timeout;
-        let mut intervals =
-            self.watchdogs.iter().zip(self.watchdogs.iter().skip(1)).map(|(one, next)| next.since(*one));
-        let are_frequent = intervals.any(|interval| FREQUENT.contains(&interval));
+        let are_frequent = self.watchdog_intervals().any(|interval| FREQUENT.contains(&interval));
         let all = recent.map(|known| (known.clone(), runs(known))).collect();
         Heartbeats { all, are_frequent, are_shared: policy.is_pair() }
+    }
+
+    /// Whether this project's Watchdog alert has arrived, and no other.
+    pub(crate) fn has_only_our_watchdog(&self) -> bool {
+        !self.heartbeats.is_empty() && self.heartbeats.iter().all(|heartbeat| heartbeat.evaluated.is_some())
     }
 
     /// Records a Watchdog alert, firing or resolved. Returns it if it fires and is no late copy.

@@ -13,6 +13,7 @@ pub(crate) mod heartbeat;
 pub(crate) mod history;
 mod index;
 mod inhibitions;
+pub(crate) mod outage;
 pub(crate) mod partner;
 mod rules_by_name;
 pub(crate) mod target;
@@ -48,6 +49,9 @@ pub(crate) struct State {
     pub(crate) aliases: BTreeMap<GroupId, GroupId>,
     pub(crate) target_states: BTreeMap<TargetName, TargetState>,
     pub(crate) senders: BTreeMap<String, SenderState>,
+    /// What is broken between Prometheus and the router, as far as the router has found by asking.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) outage: Option<outage::Outage>,
     /// Hosts that a person works on, and until when.
     #[serde(default)]
     pub(crate) maintenance: BTreeMap<String, Timestamp>,
@@ -108,7 +112,7 @@ pub(crate) struct SilenceTimeout {
     pub(crate) expires_at: Timestamp,
 }
 
-/// From so many arrivals the interval of a Watchdog alert is learned.
+/// From so many arrivals the interval of a Watchdog alert is learned. For a frequent one, two are enough.
 const WATCHDOGS: usize = 4;
 /// The interval until it is learned: the longest one that is common, that of the Helm chart kube-prometheus-stack.
 const USUAL_INTERVAL: Duration = Duration::from_secs(12 * 3600);
@@ -133,12 +137,17 @@ impl SenderState {
         self.watchdogs.drain(..old);
     }
 
+    fn watchdog_intervals(&self) -> impl Iterator<Item = Duration> {
+        self.watchdogs.iter().zip(self.watchdogs.iter().skip(1)).map(|(one, next)| next.since(*one))
+    }
+
     /// How long the Watchdog alert may be missing. One that arrives every minute is missed sooner than one that is repeated twice
     /// a day. The longest of the last intervals counts, because two Alertmanagers may send copies shortly after one another.
     fn watchdog_timeout(&self, policy: &Policy) -> Duration {
-        let intervals = self.watchdogs.iter().zip(self.watchdogs.iter().skip(1)).map(|(one, next)| next.since(*one));
-        let is_learned = self.watchdogs.len() == WATCHDOGS;
-        let interval = intervals.max().filter(|_| is_learned).unwrap_or(USUAL_INTERVAL);
+        // Two alerts that begin one after the other may be a minute apart, however seldom they are repeated.
+        let is_frequent = |interval: &Duration| self.heartbeats.len() == 1 && heartbeat::FREQUENT.contains(interval);
+        let is_learned = |interval: &Duration| self.watchdogs.len() == WATCHDOGS || is_frequent(interval);
+        let interval = self.watchdog_intervals().max().filter(is_learned).unwrap_or(USUAL_INTERVAL);
         policy.watchdog_after.unwrap_or((interval * MISSED).max(SHORTEST_SILENCE))
     }
 
@@ -151,7 +160,8 @@ impl SenderState {
         started_at: Timestamp,
     ) -> impl Iterator<Item = SilenceTimeout> {
         let webhook = policy.silent_after.get(name).map(|timeout| (self.last_webhook_at, *timeout));
-        let watchdog = self.watchdogs.last().map(|last| (*last, self.watchdog_timeout(policy)));
+        let last = self.watchdogs.last().copied().or(policy.awaits_watchdog(name).then_some(started_at));
+        let watchdog = last.map(|last| (last, self.watchdog_timeout(policy)));
         let timeouts = webhook.into_iter().chain(watchdog);
         timeouts.map(move |(since, timeout)| SilenceTimeout { since, expires_at: since.max(started_at).after(timeout) })
     }
@@ -242,6 +252,7 @@ impl State {
             aliases: self.aliases.clone(),
             target_states: self.target_states.clone(),
             senders: self.senders.clone(),
+            outage: self.outage.clone(),
             maintenance: self.maintenance.clone(),
             partner: self.partner.clone(),
             index: Index::default(),

@@ -64,9 +64,14 @@ fn receive_watchdogs(world: &mut World, count: u32, seconds: u64) {
 fn a_watchdog_is_missed_after_three_of_its_usual_intervals_and_never_within_ten_minutes() {
     const HOUR: u64 = 3600;
     // The first time its interval is not known.
-    for (count, interval, missed_after) in
-        [(4, 60, 600), (4, HOUR, 3 * HOUR), (9, 12 * HOUR, 36 * HOUR), (1, 60, 36 * HOUR), (3, 60, 36 * HOUR)]
-    {
+    for (count, interval, missed_after) in [
+        (4, 60, 600),
+        (4, HOUR, 3 * HOUR),
+        (9, 12 * HOUR, 36 * HOUR),
+        (1, 60, 36 * HOUR),
+        (2, 120, 600),
+        (3, HOUR, 36 * HOUR),
+    ] {
         let mut world = World::new(policy());
         receive_watchdogs(&mut world, count, interval);
         world.wait(missed_after - 1).apply(&Event::Clock);
@@ -172,16 +177,13 @@ fn run_stack(world: &mut World, minutes: u32, has_rules: bool) {
 fn a_heartbeat_without_our_rules_is_told_once_and_their_return_too() {
     let mut world = World::new(gjallarhorn_engine::Policy { expect_rules: vec!["am".to_owned()], ..policy() });
     // The rules are installed a little later than the router, and then deleted.
-    for (minutes, has_rules) in [(14, false), (60, true), (20, false)] {
+    for (minutes, has_rules) in [(7, false), (60, true), (12, false)] {
         run_stack(&mut world, minutes, has_rules);
         assert_eq!(world.deliver_all(&discord()), []);
     }
-    run_stack(&mut world, 5, false);
+    run_stack(&mut world, 1, false);
     let told = world.deliver_next(&discord());
-    assert_eq!(
-        world.line(&told),
-        "🟠 am: Gjallarhorn's alert rules are not loaded, nothing is watched. Check their labels"
-    );
+    assert_eq!(world.line(&told), "🔴 am: Gjallarhorn's alert rules are not loaded or cannot fire, nothing is watched");
     run_stack(&mut world, 60, false);
     assert_eq!(world.deliver_all(&discord()), []);
     run_stack(&mut world, 2, true);

@@ -288,7 +288,7 @@ fn the_death_of_the_partner_is_one_message_and_its_removal_no_recovery() {
     for _ in 0..3 {
         pair.run(300).receive("r", std::slice::from_ref(&down)).run(60).skip(4 * HOUR);
     }
-    assert_eq!(pair.told(&mail(), ""), [(STANDBY, Kind::Firing)]);
+    assert_eq!(pair.told(&mail(), ""), [Kind::Firing, Kind::Reminder, Kind::Reminder].map(|kind| (STANDBY, kind)));
     let world = &mut pair.routers[STANDBY].world;
     world.engine = Engine::restore(policy(), &world.engine.checkpoint()).unwrap();
     let end = world.configure().deliver_next(&mail());

@@ -156,9 +156,9 @@ fn what_is_over_is_a_dead_letter_for_a_stopped_target_after_a_day() {
     world.receive(hook("a", &[critical("tank")])).receive(hook("a", &[over(&critical("tank"))]));
     let notification = world.start(&discord()).unwrap();
     world.answer(&notification, Outcome::Gone { reason: "404".to_owned() });
-    let due = world.engine.wake_at().unwrap();
-    assert_eq!(due.since(world.now).as_secs(), 24 * HOUR);
-    world.wait(24 * HOUR).apply(&Event::Clock);
+    world.wait(24 * HOUR - 1).apply(&Event::Clock);
+    assert_eq!(world.engine.wake_at().unwrap().since(world.now).as_secs(), 1);
+    world.wait(1).apply(&Event::Clock);
     assert!(
         world
             .decisions

@@ -258,11 +258,9 @@ fn a_dead_prometheus_makes_alerts_unknown_under_its_silence() {
         let groups = house.world.engine.firing_groups();
         assert_eq!((groups[0].cause.as_ref(), groups[1].cause.as_ref()), (Some(&groups[1].id), None));
         house.pass(4 * HOUR);
-        assert_eq!(
-            house.take(),
-            [format!("RING {}", NO_DATA.replace("no data", "still no data"))],
-            "a reminder, without a webhook"
-        );
+        let reminders = house.take();
+        let about_pool = format!("RING {}", NO_DATA.replace("no data", "still no data"));
+        assert_eq!((reminders.len(), &reminders[0]), (2, &about_pool), "reminders, without a webhook");
     }
 }
 

@@ -10,9 +10,32 @@ use std::sync::Arc;
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use gjallarhorn_client::{Client, Error, Method, Request, Response, Settings};
+use serde::de::DeserializeOwned;
 
 use crate::config::Access;
 use crate::secrets::{Credentials, Secrets};
+
+/// What a question to a server shows about it.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) enum Asked<T> {
+    Answered(T),
+    /// It runs, but refuses the question or gives an answer that cannot be read.
+    Refused,
+    /// It cannot be reached, or is not ready.
+    Dead,
+}
+
+impl<T: DeserializeOwned> Asked<T> {
+    pub(crate) fn of(response: Result<Response, Error>) -> Self {
+        match response {
+            Ok(response) if response.status == 200 => {
+                serde_json::from_slice(&response.body).map_or(Self::Refused, Self::Answered)
+            }
+            Ok(response) if response.status < 500 => Self::Refused,
+            Ok(_) | Err(_) => Self::Dead,
+        }
+    }
+}
 
 /// One server.
 #[derive(Clone, Debug)]

@@ -222,7 +222,8 @@ pub struct Sender {
     /// Alert when no webhook arrived for this time. It must be longer than the sender's `repeat_interval`, unless a Watchdog
     /// alert is sent more often.
     pub silent_after: Option<Span<60, { 7 * DAY }>>,
-    /// Alert when it sends only the Watchdog alert of another project, so that this project's rules are not loaded.
+    /// Alert when this project's Watchdog alert is missing, also if that of another project arrives. With `timing.watchdog_after`
+    /// or `alertmanagers`, it is expected from the start.
     pub expect_rules: bool,
 }
 

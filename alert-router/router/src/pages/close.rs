@@ -42,15 +42,17 @@ pub fn path(group: &FiringGroup) -> Option<String> {
 
 /// What closing does to a group.
 pub(super) fn effect(group: &FiringGroup) -> String {
-    let which = if group.unknown_since.is_some() {
-        ""
-    } else {
-        " Only the alerts without data are closed; the others keep firing."
-    };
+    let which =
+        if is_partly_known(group) { " Only the alerts without data are closed; the others keep firing." } else { "" };
     format!(
         "Close it only if the thing was removed on purpose. The message will say \"removed\", not that it is healthy. If the fault is \
          seen again, the alert fires again.{which}"
     )
+}
+
+/// Whether some of its alerts go on. The alert about a silent sender is closed as a whole.
+fn is_partly_known(group: &FiringGroup) -> bool {
+    group.unknown_since.is_none() && group.shared_labels.get("alertname").is_none_or(|name| name != "SenderSilent")
 }
 
 fn find(controls: &Controls, head: &Head) -> Result<FiringGroup, Answer> {
@@ -139,7 +141,7 @@ fn choose<'a>(groups: &'a [FiringGroup], what: &str, all: bool) -> Result<Vec<&'
 fn list(groups: &[&FiringGroup]) -> String {
     let mut text = String::new();
     for group in groups.iter().take(MAX_LISTED) {
-        let part = if group.unknown_since.is_none() { " (only its alerts without data)" } else { "" };
+        let part = if is_partly_known(group) { " (only its alerts without data)" } else { "" };
         let _ = writeln!(text, "  {}  {}{part}", group.id.0, group.line);
     }
     if groups.len() > MAX_LISTED {

@@ -21,6 +21,11 @@ pub(super) fn problems(shared: &Shared) -> Vec<String> {
         )
     };
     let mut problems: Vec<String> = shown(&report).into_iter().map(refused).collect();
+    for (name, _) in senders.iter().filter(|(name, status)| !status.silent && shared.engine().lacks_rules(name)) {
+        problems.push(format!(
+            "{name} sends only the Watchdog alert of another project, so Gjallarhorn's alerts may be unable to fire."
+        ));
+    }
     for (name, status) in senders.iter().filter(|(_, status)| status.silent) {
         problems.push(format!(
             "No webhook from {name} for {}. Alerts may be missing.",
@@ -51,7 +56,7 @@ fn is_heard(shared: &Shared, report: &Report, name: &str) -> bool {
 /// Whether a sender has ever sent a webhook. The engine also lists one that is only expected.
 fn has_sent(shared: &Shared, name: &str) -> bool {
     let engine = shared.engine();
-    !engine.receivers(name).is_empty() || !engine.policy().silent_after.contains_key(name)
+    !engine.receivers(name).is_empty() || !engine.policy().expected_senders().any(|expected| expected == name)
 }
 
 /// Each sender, with the class and the words for its last webhook.

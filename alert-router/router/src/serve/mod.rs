@@ -4,6 +4,7 @@
 //! lost: first the HTTP server, then the workers, then the event loop.
 
 pub mod boot;
+mod chain;
 pub mod compare;
 pub mod heartbeat;
 pub mod metrics_page;
@@ -100,6 +101,7 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     partner::watch::start(&config, &credentials, &shared, &events, &mut others)?;
     let for_partner = partner::endpoint::route(&shared, &endpoint.authentication);
     let prometheus = Arc::new(Prometheus::of(&config, &credentials).context("prometheus")?);
+    chain::start(alertmanagers.clone(), prometheus.clone(), shared.clone(), events.clone(), &mut others);
     let config = Arc::new(config);
     shared.site().has_users = web_config.as_ref().is_some_and(WebConfig::has_users);
     reload::configure_pages(&shared, &config);

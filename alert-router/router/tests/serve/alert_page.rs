@@ -50,6 +50,20 @@ fn every_list_leads_to_the_page_with_cause_consequences_and_filled_commands() {
 }
 
 #[test]
+fn a_person_can_be_on_an_alert_of_the_router_itself_but_cannot_silence_it() {
+    let router = Router::with_token("");
+    assert_eq!(router.ask_with("POST", "/v1/alertmanager", TOKEN, "no webhook").0, 200);
+    router.until("/", "cannot be read");
+    let path = &links(&router, "/")[0];
+    let page = router.ask("GET", path, "").1;
+    assert!(page.contains("value=\"ack\"") && !page.contains("To silence"), "{page}");
+    let seen = between(&page, "name=\"seen\" value=\"", &['"']).concat();
+    let press = |button: &str| router.ask("POST", path, &format!("{}&seen={seen}&do={button}", form(&page)));
+    assert!(press("1w").1.contains("cannot be silenced"));
+    assert!(press("ack").0 == 303 && router.ask("GET", "/", "").1.contains("somebody is on it"));
+}
+
+#[test]
 fn only_a_browser_that_has_logged_in_is_on_it_and_can_take_that_back() {
     let router = Router::with_token("login: true\n");
     send(&router, "ZfsPoolDegraded", "critical", "tank", "firing", 10);

@@ -97,6 +97,14 @@ impl Alert {
         }
     }
 
+    /// The same with its runbook, which shows whose alert it is.
+    pub(super) fn with_runbook(&self) -> gjallarhorn_engine::Alert {
+        let mut alert = self.firing();
+        let url = self.annotations["runbook_url"].as_str();
+        alert.annotations.extend(url.map(|url| ("runbook_url".to_owned(), url.to_owned())));
+        alert
+    }
+
     /// Why Alertmanager does not send it. Of several silences the last one counts.
     pub(crate) fn suppression(&self, silences: &[Silence]) -> Option<Suppression> {
         let is_own = |silence: &&Silence| self.status.silenced_by.contains(&silence.id);

@@ -11,8 +11,9 @@ use gjallarhorn_engine::{Labels, Timestamp};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
+use tokio::task::JoinSet;
 
-use super::Api;
+use super::{Api, Asked};
 use crate::config::{Access, Config, PartnerRole};
 use crate::secrets::Credentials;
 pub(crate) use answer::Alert;
@@ -20,6 +21,8 @@ pub use answer::{Answer, Group, Silence};
 
 /// The largest answer.
 const LIMIT_BYTES: usize = 16 << 20;
+/// The path of the Watchdog alerts.
+const WATCHDOGS: &str = "/api/v2/alerts?filter=alertname%3D%22Watchdog%22";
 
 /// The Alertmanagers of the configuration.
 #[derive(Clone, Debug)]
@@ -105,6 +108,23 @@ impl Alertmanagers {
             }
         }
         all.ok_or(failure)
+    }
+
+    /// The Watchdog alerts of those Alertmanagers that answer, also silenced ones.
+    pub(crate) async fn watchdogs(&self) -> Asked<Vec<gjallarhorn_engine::Alert>> {
+        let mut asking = JoinSet::new();
+        for server in self.servers.iter().cloned() {
+            asking.spawn(async move { Asked::<Vec<Alert>>::of(server.get(WATCHDOGS).await) });
+        }
+        let (mut all, mut is_dead) = (None::<Vec<_>>, true);
+        while let Some(asked) = asking.join_next().await {
+            is_dead &= matches!(asked, Ok(Asked::Dead));
+            if let Ok(Asked::Answered(alerts)) = asked {
+                all.get_or_insert_default()
+                    .extend(alerts.iter().filter(|one| one.is_watchdog()).map(Alert::with_runbook));
+            }
+        }
+        all.map_or(if is_dead { Asked::Dead } else { Asked::Refused }, Asked::Answered)
     }
 
     /// The ids and ends of the silences that [`Alertmanagers::silence`] has made for these alerts, and that still hold.

@@ -30,7 +30,7 @@ pub(super) async fn press(
     found: &Found,
     Pressed { button, seen, group }: Pressed<'_>,
 ) -> Result<()> {
-    ensure!(!found.is_own(), "The router's own alerts cannot be muted");
+    ensure!(!found.is_own() || ["ack", "unack"].contains(&button), "The router's own alerts cannot be silenced");
     let event = match button {
         "unack" if found.firing.is_some() => Event::Unacknowledged { group },
         "unsilence" => {

@@ -94,7 +94,7 @@ impl Found {
         self.firing.as_ref().is_some_and(|group| group.acknowledged)
     }
 
-    /// Whether the router itself raised it. Nobody can mute those.
+    /// Whether the router itself raised it. Alertmanager cannot silence those.
     pub(super) fn is_own(&self) -> bool {
         self.live.as_ref().is_some_and(|live| live.is_own)
     }

@@ -140,7 +140,8 @@ impl AlertPages {
         let alert = found.chosen(head);
         let graph = alert.filter(|alert| self.graphs.is_some() && charts::find(&alert.subject).is_some());
         let graph = graph.map(|alert| format!("{}{path}{GRAPH}?{query}alert={}", shared.prefix(), alert.id));
-        let (can_silence, own_silence) = (self.alertmanagers.is_some(), self.own_silence(found).await);
+        let (can_silence, own_silence) =
+            (self.alertmanagers.is_some() && !found.is_own(), self.own_silence(found).await);
         let page = Page {
             found,
             alert,

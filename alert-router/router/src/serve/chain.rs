@@ -1,0 +1,119 @@
+//! Asks Alertmanager whether it has our Watchdog alert, and Prometheus why not.
+//!
+//! Webhooks that stay away do not say what is dead, and may be hours apart. The engine decides when a finding has lasted long enough.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use gjallarhorn_engine::{ChainBreak, is_our_watchdog};
+use serde_json::Value;
+use tokio::task::JoinSet;
+use tokio::time::{Instant, MissedTickBehavior, interval_at};
+
+use crate::api::Asked;
+use crate::api::alertmanager::Alertmanagers;
+use crate::endpoint::DEFAULT_SENDER;
+use crate::event_loop::EventSender;
+use crate::pages::wall::prometheus::Prometheus;
+use crate::shared::Shared;
+
+/// Between two questions, and before the first.
+const INTERVAL: Duration = Duration::from_secs(30);
+/// The query for our Watchdog alert.
+const FIRING: &str = "/api/v1/query?query=ALERTS%7Balertname%3D%22Watchdog%22%2Cseverity%3D%22info%22%7D";
+
+/// Starts the questions. Without Alertmanagers it only ends what an earlier configuration has found.
+pub(super) fn start(
+    alertmanagers: Option<Alertmanagers>,
+    prometheus: Arc<Option<Prometheus>>,
+    shared: Arc<Shared>,
+    events: EventSender,
+    tasks: &mut JoinSet<()>,
+) {
+    tasks.spawn(async move {
+        let mut ticks = interval_at(Instant::now() + INTERVAL, INTERVAL);
+        ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        loop {
+            ticks.tick().await;
+            let finding = match &alertmanagers {
+                Some(alertmanagers) => find(alertmanagers, Option::as_ref(&prometheus)).await,
+                None => Some((None, false)),
+            };
+            let event = finding.and_then(|(found, has_other)| shared.engine().probed(DEFAULT_SENDER, found, has_other));
+            if let Some(event) = event {
+                let _ = events.submit(event, Vec::new()).await;
+            }
+            if alertmanagers.is_none() {
+                return;
+            }
+        }
+    });
+}
+
+/// What is broken, and whether Alertmanager has the Watchdog alert of another project; `None` if it does not say.
+async fn find(alertmanagers: &Alertmanagers, prometheus: Option<&Prometheus>) -> Option<(Option<ChainBreak>, bool)> {
+    Some(match alertmanagers.watchdogs().await {
+        Asked::Dead => (Some(ChainBreak::AlertmanagerDown), false),
+        Asked::Refused => return None,
+        Asked::Answered(watchdogs) if watchdogs.iter().any(is_our_watchdog) => (None, false),
+        Asked::Answered(others) => (Some(why_missing(prometheus).await), !others.is_empty()),
+    })
+}
+
+async fn why_missing(prometheus: Option<&Prometheus>) -> ChainBreak {
+    let Some(prometheus) = prometheus else { return ChainBreak::NoWatchdog };
+    match Asked::<Value>::of(prometheus.api().get(FIRING).await) {
+        Asked::Dead => ChainBreak::PrometheusDown,
+        Asked::Refused => ChainBreak::NoWatchdog,
+        Asked::Answered(answer) if answer["data"]["result"][0].is_null() => ChainBreak::NoRules,
+        Asked::Answered(_) => ChainBreak::NotForwarded,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+    use tokio::net::TcpListener;
+
+    use super::*;
+
+    const OURS: &str =
+        r#"[{"labels": {"alertname": "Watchdog"}, "annotations": {"runbook_url": "/runbooks/Watchdog"}}]"#;
+    const OTHER: &str = r#"[{"labels": {"alertname": "Watchdog"}, "annotations": {}}]"#;
+    /// The status of a server that closes the connection.
+    const DEAD: u16 = 0;
+
+    /// The URL of a server that answers one request.
+    async fn server((status, body): (u16, &'static str)) -> String {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        tokio::spawn(async move {
+            let (mut stream, _) = listener.accept().await.unwrap();
+            if stream.read(&mut [0; 4096]).await.unwrap() > 0 && status != DEAD {
+                let answer = format!("HTTP/1.1 {status} X\r\ncontent-length: {}\r\n\r\n{body}", body.len());
+                stream.write_all(answer.as_bytes()).await.unwrap();
+            }
+        });
+        url
+    }
+
+    #[tokio::test]
+    async fn the_answers_name_what_is_broken() {
+        let (dead, empty) = ((DEAD, ""), (200, "[]"));
+        let (idle, firing) = ((200, r#"{"data": {"result": []}}"#), (200, r#"{"data": {"result": [{}]}}"#));
+        let broken = |cause| Some((Some(cause), false));
+        for (answers, of_prometheus, wanted) in [
+            ([dead, (200, OURS)], dead, Some((None, false))),
+            ([dead, (503, "")], firing, broken(ChainBreak::AlertmanagerDown)),
+            ([dead, (401, "")], firing, None),
+            ([empty, dead], dead, broken(ChainBreak::PrometheusDown)),
+            ([empty, empty], firing, broken(ChainBreak::NotForwarded)),
+            ([empty, empty], (401, ""), broken(ChainBreak::NoWatchdog)),
+            ([empty, (200, OTHER)], idle, Some((Some(ChainBreak::NoRules), true))),
+        ] {
+            let alertmanagers = Alertmanagers::new(&[server(answers[0]).await, server(answers[1]).await]).unwrap();
+            let prometheus = Prometheus::new(&server(of_prometheus).await).unwrap();
+            assert_eq!(find(&alertmanagers.unwrap(), Some(&prometheus)).await, wanted, "{answers:?}");
+        }
+    }
+}
