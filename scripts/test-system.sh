@@ -66,4 +66,4 @@ step tests ignored_tests system
 
 say "" "Time per step:"
 cat .state/test/results >&2
-! grep -q FAILED .state/test/results
+[ "$(grep -c FAILED .state/test/results)" = 0 ]

@@ -4,7 +4,8 @@
 
 use std::collections::VecDeque;
 use std::io::{BufRead, BufReader, Write};
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
+use std::os::fd::OwnedFd;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
@@ -43,6 +44,8 @@ struct Shared {
 pub struct Scripted {
     shared: Arc<Shared>,
     address: SocketAddr,
+    /// A second handle of the listening socket.
+    listener: TcpStream,
     thread: Option<JoinHandle<()>>,
 }
 
@@ -64,8 +67,9 @@ impl Scripted {
         let address = listener.local_addr()?;
         let shared = Arc::new(Shared::default());
         let state = Arc::clone(&shared);
+        let handle = OwnedFd::from(listener.try_clone()?).into();
         let thread = std::thread::spawn(move || accept(&listener, &state));
-        Ok(Self { shared, address, thread: Some(thread) })
+        Ok(Self { shared, address, listener: handle, thread: Some(thread) })
     }
 
     /// Its port.
@@ -95,17 +99,14 @@ impl Scripted {
 impl Drop for Scripted {
     fn drop(&mut self) {
         self.shared.ending.store(true, Ordering::Relaxed);
-        // Wakes the thread out of its accept.
-        drop(TcpStream::connect(self.address));
+        // Ends the thread's accept. A connection would not do, because the server may be in another network namespace.
+        drop(self.listener.shutdown(Shutdown::Both));
         drop(self.thread.take().map(JoinHandle::join));
     }
 }
 
 fn accept(listener: &TcpListener, shared: &Arc<Shared>) {
     for stream in listener.incoming().map_while(Result::ok) {
-        if shared.ending.load(Ordering::Relaxed) {
-            return;
-        }
         let shared = Arc::clone(shared);
         std::thread::spawn(move || drop(converse(&stream, &shared)));
     }

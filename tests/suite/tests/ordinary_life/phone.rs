@@ -47,15 +47,15 @@ impl Phone {
             lines.extend(message.versions.iter().enumerate().map(|(number, version)| Line {
                 at: self.started + version.at.as_secs(),
                 target: Target::Discord,
-                text: version.content().to_owned(),
-                first: message.first_content().to_owned(),
+                text: first_line(version.content()),
+                first: first_line(message.first_content()),
                 body: version.body["embeds"].to_string(),
                 rang: number == 0 && message.rang(),
             }));
         }
         for (at, mail) in self.mail.arrivals() {
             let body = mail.part("text/plain").unwrap_or_default();
-            let text = body.lines().next().unwrap_or_default().to_owned();
+            let text = first_line(&body);
             // A mail about an end or about missing data takes the place of an edit.
             let rang = text.starts_with(['🔴', '🟠']);
             lines.push(Line { at, target: Target::Mail, first: text.clone(), text, body, rang });
@@ -66,4 +66,8 @@ impl Phone {
         lines.sort_by_key(|line| line.at);
         lines
     }
+}
+
+fn first_line(text: &str) -> String {
+    text.lines().next().unwrap_or_default().to_owned()
 }
