@@ -181,12 +181,12 @@ impl Prometheus {
         self.running.signal(Signal::SIGHUP)
     }
 
-    /// The names of the alerts whose fault it sees, whether they fire already or not.
+    /// The names of the alerts whose fault it sees, whether they fire already or not, without the Watchdog.
     ///
     /// # Errors
     /// When it does not answer.
     pub fn faults(&self) -> Result<Vec<String>> {
-        let series = self.query("gjallarhorn:alert:state{alert_state=\"fault\"}")?;
+        let series = self.query("gjallarhorn:alert:state{alert_state=\"fault\",alertname!=\"Watchdog\"}")?;
         let series = series.as_array().into_iter().flatten();
         Ok(series.filter_map(|one| one["metric"]["alertname"].as_str()).map(str::to_owned).collect())
     }
