@@ -4,11 +4,14 @@
 # runs the steps whose names match. Each step is listed as passed, failed, or not run and why; benches/results/prove.md has its last run.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+shopt -s inherit_errexit
 export CARGO_TERM_COLOR=never
 scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package prove
 results=benches/results/prove.md
 passed=0 failed=0 listed=()
 fuzz=${FUZZ_SECONDS:-60}
+releases=$GJALLARHORN_CACHE/releases
+last_release=f97d868a
 
 # Ignored tests, one at a time and with their output.
 tests() { # FILTERSET [NAME=VALUE...]
@@ -23,22 +26,64 @@ installed() { # FOLDER
 
 cargo_install() {
   local folder=$GJALLARHORN_CACHE/installed
-  (cd / && cargo install --locked --git "file://$root" --root "$folder" --target-dir "$folder/target" gjallarhorn-exporter gjallarhorn-router) &&
-    installed "$folder/bin"
+  (cd / && cargo install --locked --git "file://$root" --root "$folder" --target-dir "$folder/target" gjallarhorn-exporter gjallarhorn-router)
+  installed "$folder/bin"
 }
 
-# Builds each release from the history of this repository, and upgrades from the running programs.
-releases() {
-  local release folder=$GJALLARHORN_CACHE/releases
-  for release in tests/suite/fixtures/releases/*/; do
-    release=$(basename "$release")
-    [ -d "$folder/$release/bin" ] || (
-      mkdir -p "$folder/$release" && git archive "$release" | tar -xm -C "$folder/$release" && cd "$folder/$release" &&
-        cargo build --locked --target-dir ../target -p gjallarhorn-exporter -p gjallarhorn-router &&
-        install -D -t bin ../target/debug/gjallarhorn-{exporter,router}
-    ) || return
+# Puts the sources of a release into the cache, from the history of this repository.
+unpack() { # RELEASE
+  [ ! -d "$releases/$1" ] || return 0
+  rm -rf "$releases/$1.new"
+  mkdir -p "$releases/$1.new"
+  git archive "$1" | tar -xm -C "$releases/$1.new"
+  mv "$releases/$1.new" "$releases/$1"
+}
+
+# Adds its programs to them, in `bin`. All releases share one target folder, in which cargo tells their sources apart only by time.
+build() { # RELEASE
+  [ ! -e "$releases/$1/bin/gjallarhorn-router" ] || return 0
+  rm -rf "${releases:?}/$1"
+  unpack "$1"
+  (cd "$releases/$1" && cargo build --locked --target-dir ../target -p gjallarhorn-exporter -p gjallarhorn-router)
+  install -D -t "$releases/$1/bin" "$releases"/target/debug/gjallarhorn-{exporter,router}
+}
+
+# Upgrades from the running programs of each release.
+upgrades() {
+  local release
+  for release in tests/suite/fixtures/releases/*/; do build "$(basename "$release")"; done
+  tests 'test(/^releases::live::/)' GJALLARHORN_RELEASES="$releases"
+}
+
+ordinary_life() {
+  build $last_release
+  tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases"
+}
+
+# Describes each library of the product as cargo-semver-checks does. That program would check all dependencies anew for each crate.
+rustdoc_json() { # SOURCES FOLDER
+  rm -rf "$releases/target/doc" "$2"
+  RUSTC_BOOTSTRAP=1 RUSTDOCFLAGS='-Z unstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow' \
+    cargo doc --locked --manifest-path "$1/Cargo.toml" --target-dir "$releases/target" --lib --no-deps --workspace \
+    --exclude=gjallarhorn-{rig,rig-firmware,suite,fuzz,xtask}
+  mv "$releases/target/doc" "$2"
+}
+
+# Compares the exported Rust items with those of the last release. Cargo would allow a break from 0.2 to 0.3, and `minor` allows none.
+# Neither Debian nor conda-forge has the program. Without optimisation it compiles in a fraction of the time, and is fast enough.
+rust_api() {
+  local version=0.51.0 tool=$GJALLARHORN_CACHE/semver-checks old=$releases/$last_release/api file broken=()
+  cargo install --quiet --locked --debug --config profile.dev.debug=false --root "$tool" --target-dir "$tool/target" "cargo-semver-checks@$version"
+  unpack $last_release
+  # Each version of Rust has its own format.
+  old+=-$(rustc --version | cut -d' ' -f2)
+  [ -d "$old" ] || rustdoc_json "$releases/$last_release" "$old"
+  rustdoc_json . "$releases/api"
+  for file in "$old"/*.json; do
+    "$tool/bin/cargo-semver-checks" semver-checks --release-type minor --baseline-rustdoc "$file" --current-rustdoc "$releases/api/${file##*/}" ||
+      broken+=("$(basename "$file" .json)")
   done
-  tests 'test(/^releases::live::/)' GJALLARHORN_RELEASES="$folder"
+  [ ${#broken[@]} = 0 ] || fail "Not compatible with $last_release: ${broken[*]}"
 }
 
 properties() {
@@ -67,23 +112,29 @@ states() { # SUITE
 # Builds the packages and images twice, checks them, and installs and purges the packages. Needs root.
 packages() {
   local first
-  make package && first=$(sha256sum dist/*.deb dist/*.tar) && scripts/deb.sh && scripts/image.py &&
-    sha256sum --check --quiet <<<"$first" &&
-    lintian --allow-root --fail-on error,warning dist/*.deb &&
-    dpkg --install dist/*_"$(dpkg --print-architecture)".deb && installed /usr/bin &&
-    dpkg --purge gjallarhorn-exporter gjallarhorn-router && [ ! -e /etc/gjallarhorn ] && ! getent passwd gjallarhorn
+  make package
+  first=$(sha256sum dist/*.deb dist/*.tar)
+  scripts/deb.sh
+  scripts/image.py
+  sha256sum --check --quiet <<<"$first"
+  lintian --allow-root --fail-on error,warning dist/*.deb
+  dpkg --install dist/*_"$(dpkg --print-architecture)".deb
+  installed /usr/bin
+  dpkg --purge gjallarhorn-exporter gjallarhorn-router
+  [ ! -e /etc/gjallarhorn ] || fail "the purge has left /etc/gjallarhorn"
+  if getent passwd gjallarhorn; then fail "the purge has left the user gjallarhorn"; fi
 }
 
 # Tests every state of a real dqlite cluster, and stops each node in each state. Writes the tables in benches/results/quorum.md.
 clusters() { # SUITE
-  tests/rig/dqlite/build.sh "$1" &&
-    tests 'test(/^quorum::/) - test(etcd)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM=all GJALLARHORN_QUORUM_RESULTS="$root/benches/results/quorum.md"
+  tests/rig/dqlite/build.sh "$1"
+  tests 'test(/^quorum::/) - test(etcd)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM=all GJALLARHORN_QUORUM_RESULTS="$root/benches/results/quorum.md"
 }
 
 # Random faults on real clusters: 500 steps, or RANDOM_STEPS. Stops each node that the exporter says can be stopped.
 random_faults() { # SUITE
-  tests/rig/dqlite/build.sh "$1" &&
-    tests 'test(/^quorum::random::a_node/)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM_STEPS=$((${RANDOM_STEPS:-500} / 4)) GJALLARHORN_QUORUM_SEED="$(date +%Y%m%d)"
+  tests/rig/dqlite/build.sh "$1"
+  tests 'test(/^quorum::random::a_node/)' GJALLARHORN_DQLITE="$1" GJALLARHORN_QUORUM_STEPS=$((${RANDOM_STEPS:-500} / 4)) GJALLARHORN_QUORUM_SEED="$(date +%Y%m%d)"
 }
 
 # The same on etcd, with 200 steps, and its other tests.
@@ -114,7 +165,7 @@ lacking() { # VARIABLE|PATH...
 }
 
 step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
-  local from=$SECONDS word=passed why needed
+  local from=$SECONDS word=passed why needed status
   read -ra needed <<<"${needs:-}"
   why=$(lacking "${needed[@]}")
   [[ $1 =~ ${STEPS:-} ]] || why=${why:-' not selected'}
@@ -124,7 +175,12 @@ step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
     return
   fi
   say "== $1"
-  "${@:2}" >&2 || word=FAILED
+  # Not with `||` or `if`: they would turn `set -e` off in every function that the step calls.
+  set +e
+  (set -e; "${@:2}" >&2)
+  status=$?
+  set -e
+  [ $status = 0 ] || word=FAILED
   if [ $word = passed ]; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
   listed+=("$word   $1")
   record "$1" "| $1 | $word | $((SECONDS - from)) s | $(date -u +%F) | $(git describe --always --exclude '*' --dirty) |"
@@ -137,16 +193,18 @@ if [ -z "${STEPS:-}" ] || [ ! -e "$results" ]; then
 fi
 node='/sys/fs/cgroup/memory dist/*.oci.tar'
 operator="$node GJALLARHORN_PROMETHEUS_OPERATOR"
-needs=./.git step 'upgrades from the running releases' releases
+needs=./.git step 'upgrades from the running releases' upgrades
+needs=./.git step 'cargo-semver-checks against the last release' rust_api
 needs=./.git step 'cargo install' cargo_install
 step 'packages' packages
 needs='dist/*_amd64.deb' step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
 needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
 needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/)'
+needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out.
 step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
-  'not test(/^(kubernetes|charts|monitoring_host|releases::live|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
+  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|releases::live|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
   GJALLARHORN_PEERS=newest
 step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
