@@ -51,7 +51,10 @@ build() { # RELEASE
 # Upgrades from the running programs of each release.
 upgrades() {
   local release
-  for release in tests/suite/fixtures/releases/*/; do build "$(basename "$release")"; done
+  for release in tests/suite/fixtures/releases/*/; do
+    release=$(basename "$release")
+    if [ "$release" = "${GJALLARHORN_RELEASE:-$release}" ]; then build "$release"; fi
+  done
   tests 'test(/^releases::live::/)' GJALLARHORN_RELEASES="$releases"
 }
 

@@ -3,30 +3,81 @@
 
 #![expect(clippy::disallowed_methods, reason = "the recordings are files of this checkout")]
 
+mod behaviour;
+mod defaults;
 mod incident;
 mod interface;
 mod journal;
 mod live;
+mod packages;
 mod state;
+mod storage;
+mod undo;
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::http;
-use gjallarhorn_rig::place::{checkout, program, temporary};
+use gjallarhorn_rig::place::{checkout, free_port, program, temporary};
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_suite::tree;
 
 /// The commits of all releases, the oldest first.
-const RELEASES: [&str; 2] = [FIRST, "79700ba5"];
+const RELEASES: [&str; 3] = [FIRST, "79700ba5", "f97d868a"];
 const FIRST: &str = "d73b1ff";
 const EXPORTER: &str = "gjallarhorn-exporter";
 const ROUTER: &str = "gjallarhorn-router";
 
+type Lines = BTreeSet<String>;
+
+/// The releases whose recordings have more than names, a journal and a state folder: all since 0.2.0.
+fn fully_recorded() -> impl Iterator<Item = &'static str> {
+    RELEASES.into_iter().skip(2)
+}
+
 fn recording(release: &str, name: &str) -> PathBuf {
     checkout().join("tests/suite/fixtures/releases").join(release).join(name)
+}
+
+/// Fails if a line in a file of a recording is not true now, unless `corrected.txt` names it.
+fn ensure_kept(release: &str, file: &str, now: &Lines) -> Result<()> {
+    let (then, corrected) = (tree::read(&recording(release, file))?, tree::read(&recording(release, "corrected.txt"))?);
+    let is_kept = |line: &str| now.contains(line) || corrected.lines().any(|other| other == line);
+    let lost: Vec<_> = then.lines().filter(|line| !is_kept(line)).collect();
+    ensure!(lost.is_empty(), "{file} of {release} has lines that are no longer true:\n{}", lost.join("\n"));
+    Ok(())
+}
+
+/// The folder with the programs of this checkout.
+fn programs() -> Result<PathBuf> {
+    Ok(program(ROUTER)?.with_file_name(""))
+}
+
+fn short(program: &str) -> &str {
+    program.trim_start_matches("gjallarhorn-")
+}
+
+fn output(command: &mut Command) -> Result<String> {
+    let output = command.output()?;
+    Ok(String::from_utf8([output.stdout, output.stderr].concat())?)
+}
+
+fn yaml(file: &Path) -> Result<serde_json::Value> {
+    yaml_serde::from_str(&tree::read(file)?).with_context(|| file.display().to_string())
+}
+
+/// Writes a file, and the folders above it.
+fn write(file: &Path, text: &str) -> Result<()> {
+    fs::create_dir_all(file.parent().context("no folder")?)?;
+    Ok(fs::write(file, text)?)
+}
+
+fn text_of(lines: &Lines) -> String {
+    lines.iter().map(|line| format!("{line}\n")).collect()
 }
 
 /// Copies what is in a folder into another one.

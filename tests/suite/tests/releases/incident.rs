@@ -51,9 +51,7 @@ impl Incident {
     pub(super) fn begin(&mut self, program: PathBuf, ending: &str) -> Result<()> {
         self.router.release = Some(program);
         self.router.start()?;
-        for alert in [alert("past"), end_of("past"), alert("first")] {
-            self.deliver(alert)?;
-        }
+        self.play_two_alerts()?;
         if ending == "restarted-and-killed" {
             self.router.terminate(DEFAULT_TIMEOUT)?;
             self.router.start()?;
@@ -86,6 +84,11 @@ impl Incident {
         self.discord.fail_all(None);
         self.router.release = None;
         Ok(())
+    }
+
+    /// Delivers an alert and its end, and then one that stays.
+    pub(super) fn play_two_alerts(&self) -> Result<()> {
+        [alert("past"), end_of("past"), alert("first")].into_iter().try_for_each(|alert| self.deliver(alert))
     }
 
     /// The ids of the mails so far.

@@ -1,10 +1,7 @@
 //! Lists what users can write against: commands, flags, keys, routes, metrics, alerts, chart values and files. The programs are asked
 //! from outside, so the same code lists an old release and this one.
 
-use std::collections::BTreeSet;
-use std::process::Command;
-
-use gjallarhorn_rig::place::free_port;
+use gjallarhorn_rig::process::Running;
 use gjallarhorn_suite::contract::rules;
 use gjallarhorn_suite::webhook::body;
 use serde_json::{Value, json};
@@ -12,30 +9,40 @@ use serde_json::{Value, json};
 use super::incident::Incident;
 use super::*;
 
-type Lines = BTreeSet<String>;
-
 /// The paths that any release has. A program does not list its own.
 const PATHS: &str = "/ /-/healthy /-/ready /-/reload /metrics /explain /explain/zfs /v1/quorum /v1/safe-to-stop /ping/0123456789abcdef0123456789abcdef/photos \
     /v1/alertmanager /v1/alertmanager/name /v1/ledger /v1/maintenance /act/ack/1/1/1/00 /act/silence/1/1/1/00 /history /maintenance /preview \
-    /runbooks /runbooks/ZfsPoolDegraded /wall";
+    /runbooks /runbooks/ZfsPoolDegraded /wall /alert/1/1 /close /close/1/1 /login /v1/close /v1/login /v1/partner /v1/senders \
+    /v1/quorum/members";
+
+/// Each of these paths with each method.
+pub(super) fn requests() -> impl Iterator<Item = (&'static str, &'static str)> {
+    PATHS.split(' ').flat_map(|path| [("GET", path), ("POST", path)])
+}
 
 /// The interface of the programs in one folder and the sources in another, with the configuration of a release.
 pub(super) fn list(programs: &Path, sources: &Path, release: &'static str, old_labels: bool) -> Result<Lines> {
+    Ok(&declared(programs, sources)? | &served(programs, release, old_labels)?)
+}
+
+/// The part that needs no configuration.
+fn declared(programs: &Path, sources: &Path) -> Result<Lines> {
     let mut lines = files(sources)?;
     for name in [EXPORTER, ROUTER] {
         let (program, mut own) = (programs.join(name), Lines::new());
         // The router's help leaves out two of its commands.
         [&[][..], &["completions"], &["man"]].iter().try_for_each(|command| commands(&program, command, &mut own))?;
         keys(&program, &[], &mut own)?;
-        own.extend(if name == ROUTER { router(program, release, old_labels)? } else { exporter(&program, release)? });
-        lines.extend(own.iter().map(|line| format!("{} {line}", name.trim_start_matches("gjallarhorn-"))));
+        lines.extend(own.iter().map(|line| format!("{} {line}", short(name))));
     }
     Ok(lines)
 }
 
-fn output(command: &mut Command) -> Result<String> {
-    let output = command.output()?;
-    Ok(String::from_utf8([output.stdout, output.stderr].concat())?)
+/// The routes and metrics of the running programs.
+fn served(programs: &Path, release: &'static str, old_labels: bool) -> Result<Lines> {
+    let exporter = exporter(&programs.join(EXPORTER), release)?.into_iter().map(|line| format!("exporter {line}"));
+    let router = router(programs.join(ROUTER), release, old_labels)?.into_iter().map(|line| format!("router {line}"));
+    Ok(exporter.chain(router).collect())
 }
 
 /// Commands, flags and their values, from the help.
@@ -53,11 +60,12 @@ fn commands(program: &Path, command: &[&str], lines: &mut Lines) -> Result<()> {
     lines.extend(
         flags.chain(values).map(|word| [&["command"], command, &[word.trim_end_matches(',')]].concat().join(" ")),
     );
+    subcommands(&help).try_for_each(|name| commands(program, &[command, &[name]].concat(), lines))
+}
+
+pub(super) fn subcommands(help: &str) -> impl Iterator<Item = &str> {
     let listed = help.lines().skip_while(|line| *line != "Commands:").skip(1).take_while(|line| !line.is_empty());
-    let mut names = listed
-        .filter_map(|line| line.strip_prefix("  ")?.split(' ').next())
-        .filter(|name| !["", "help"].contains(name));
-    names.try_for_each(|name| commands(program, &[command, &[name]].concat(), lines))
+    listed.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()).filter(|name| !["", "help"].contains(name))
 }
 
 /// The keys and values below `path`, from the errors about a wrong one. In a path, `*` is any name and `[]` an item of a list.
@@ -101,7 +109,7 @@ fn keys(program: &Path, path: &[&str], lines: &mut Lines) -> Result<()> {
 
 fn routes(port: u16) -> Result<Lines> {
     let mut lines = Lines::new();
-    for (method, path) in PATHS.split(' ').flat_map(|path| [("GET", path), ("POST", path)]) {
+    for (method, path) in requests() {
         if ![404, 405].contains(&http::send(method, &format!("http://127.0.0.1:{port}{path}"), &[], b"")?.status) {
             lines.insert(format!("route {method} {path}"));
         }
@@ -109,16 +117,23 @@ fn routes(port: u16) -> Result<Lines> {
     Ok(lines)
 }
 
-/// The routes, and the metrics of the family table. Those about sources are compared by their series, in `state.rs`.
-fn exporter(program: &Path, release: &str) -> Result<Lines> {
-    let (folder, port) = (temporary()?, free_port()?);
+/// An exporter with all roles that have routes, and its port. The empty folder is its root.
+pub(super) fn serving(program: &Path, release: &str, folder: &Path) -> Result<(Running, u16)> {
+    let port = free_port()?;
     let pings = "backup: {pings: {key-file: 'env:KEY'}, targets: {photos: {runs: {}}}}";
     let (roles, config) = if release == FIRST { ("zfs,quorum", "") } else { ("zfs,quorum,backup", pings) };
-    fs::write(folder.path().join("file"), config)?;
-    let serve = Program::new("exporter", program).env("KEY", "0123456789abcdef0123456789abcdef").within(folder.path());
+    fs::write(folder.join("file"), config)?;
+    let serve = Program::new("exporter", program).env("KEY", "0123456789abcdef0123456789abcdef").within(folder);
     let serve = serve.args(["--root=.", "--state-dir=.", "--config=file", "--role", roles]);
     let mut running = serve.arg(format!("--web.listen-address=127.0.0.1:{port}")).start()?;
     running.wait_for_http(&format!("http://127.0.0.1:{port}/-/ready"), 200, DEFAULT_TIMEOUT)?;
+    Ok((running, port))
+}
+
+/// The routes, and the metrics of the family table. Those about sources are compared by their series, in `state.rs`.
+fn exporter(program: &Path, release: &str) -> Result<Lines> {
+    let folder = temporary()?;
+    let (_running, port) = serving(program, release, folder.path())?;
     let mut lines = routes(port)?;
     let families: Vec<Value> =
         serde_json::from_str(&output(Command::new(program).args(["families", "--format=json"]))?)?;
@@ -198,8 +213,9 @@ fn chart_values(path: &str, schema: &Value, lines: &mut Lines) {
 
 #[test]
 fn nothing_that_a_release_had_is_removed() -> Result<()> {
+    let declared = declared(&programs()?, &checkout())?;
     for release in RELEASES {
-        let now = list(&program(ROUTER)?.with_file_name(""), &checkout(), release, release == FIRST)?;
+        let now = &declared | &served(&programs()?, release, release == FIRST)?;
         let then = tree::read(&recording(release, "interface.txt"))?;
         let removed: Vec<_> = then.lines().filter(|line| !now.contains(*line)).collect();
         assert!(removed.is_empty(), "{release} had {removed:#?}");

@@ -12,10 +12,20 @@ fn built(release: &str) -> Result<PathBuf> {
     Ok(Path::new(&folder).join(release))
 }
 
+/// Whether this release is to be run: all are, unless `GJALLARHORN_RELEASE` names one.
+fn is_selected(release: &&str) -> bool {
+    let named = std::env::var_os("GJALLARHORN_RELEASE");
+    assert!(named.iter().all(|named| RELEASES.iter().any(|known| named == known)), "{named:?} is no release");
+    named.is_none_or(|named| named == *release)
+}
+
 #[test]
 #[ignore = "needs the programs of the releases"]
 fn the_router_is_upgraded_during_an_incident() -> Result<()> {
     journal::each(|release, ending| {
+        if !is_selected(&release) {
+            return Ok(());
+        }
         let mut incident = Incident::new(release, None)?;
         incident.begin(built(release)?.join("bin").join(ROUTER), ending)?;
         if !recording(release, ending).exists() {
@@ -30,7 +40,7 @@ fn the_router_is_upgraded_during_an_incident() -> Result<()> {
 #[test]
 #[ignore = "needs the programs of the releases"]
 fn the_recorded_interface_is_that_of_the_release() -> Result<()> {
-    for release in RELEASES {
+    for release in RELEASES.into_iter().filter(is_selected) {
         let (sources, file) = (built(release)?, recording(release, "interface.txt"));
         let listed = Vec::from_iter(interface::list(&sources.join("bin"), &sources, release, false)?).join("\n") + "\n";
         if !file.exists() {
@@ -46,10 +56,47 @@ fn the_recorded_interface_is_that_of_the_release() -> Result<()> {
     Ok(())
 }
 
+/// Compares a file of a recording with what the release does, or writes it if it is missing.
+fn ensure_recorded(release: &str, name: &str, lines: &Lines) -> Result<()> {
+    let file = recording(release, name);
+    if !file.exists() {
+        write(&file, &text_of(lines))?;
+    }
+    let recorded: Lines = tree::read(&file)?.lines().map(str::to_owned).collect();
+    let different = Vec::from_iter(recorded.symmetric_difference(lines));
+    ensure!(different.is_empty(), "{} and the release differ in {different:#?}", file.display());
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs the programs of the releases"]
+fn the_recorded_behaviour_is_that_of_the_release() -> Result<()> {
+    for release in fully_recorded().filter(is_selected) {
+        let (sources, programs) = (built(release)?, built(release)?.join("bin"));
+        if !recording(release, "storage/served.txt").exists() {
+            storage::record(&programs.join(EXPORTER), release)?;
+        }
+        ensure_recorded(release, "behaviour.txt", &behaviour::list(&programs, &sources, release)?)?;
+    }
+    Ok(())
+}
+
+#[test]
+#[ignore = "needs root and the programs of the releases"]
+fn the_setup_of_a_release_is_undone_after_an_upgrade_of_the_packages() -> Result<()> {
+    for release in fully_recorded().filter(is_selected) {
+        let (old_dist, new_dist) = (temporary()?, temporary()?);
+        let old = packages::pack(&built(release)?.join("bin"), &built(release)?, old_dist.path())?;
+        ensure_recorded(release, "packages.txt", &packages::list(&old)?)?;
+        undo::across_an_upgrade(release, &old, &packages::pack(&programs()?, &checkout(), new_dist.path())?)?;
+    }
+    Ok(())
+}
+
 #[test]
 #[ignore = "needs root, dqlite and the programs of the releases"]
 fn quorum_exporters_read_each_other_at_every_step_of_a_rolling_upgrade() -> Result<()> {
-    for release in RELEASES {
+    for release in RELEASES.into_iter().filter(is_selected) {
         let cluster = Cluster::start(3)?;
         faults::wait_until_settled(&cluster)?;
         // The releases ask each other only with a configuration.

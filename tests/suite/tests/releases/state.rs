@@ -4,8 +4,10 @@ use super::*;
 
 /// What the release saw: a pool `usb`, then a scrub of the pool `tank`.
 const SEEN: [&str; 2] = ["common/zfs/fixtures/2.3.9/suspended", "common/zfs/fixtures/2.3.9/scrub-finished"];
-/// Machines whose pages are recorded. The first has no pool `usb` and no trace of that scrub, and the second no ZFS.
-const MACHINES: [&str; 2] = ["common/zfs/fixtures/2.3.9/healed", "exporters/node/fixtures/pios-trixie"];
+/// Machines whose pages are recorded. The first has no pool `usb` and no trace of that scrub, and the second no ZFS. The third has
+/// lost a disk, whose labels silences name; it is recorded since 0.2.0.
+const MACHINES: [&str; 3] =
+    ["common/zfs/fixtures/2.3.9/healed", "exporters/node/fixtures/pios-trixie", "common/zfs/fixtures/2.3.9/disk-gone"];
 
 fn exporter(program: &Path, config: &Path, state: &Path) -> Program {
     Program::new("exporter", program).arg("--config").arg(config).arg("--state-dir").arg(state)
@@ -46,7 +48,7 @@ pub(super) fn record(program: &Path, release: &str) -> Result<()> {
     for machine in SEEN {
         page(exporter(program, &config, &state), machine)?;
     }
-    fs::remove_file(state.join("zfs-child.lock"))?;
+    tree::files(&state, ".lock")?.iter().try_for_each(|lock| fs::remove_file(state.join(lock)))?;
     Ok(fs::write(recording(release, "served.txt"), served(program, release, &config)?.join("\n") + "\n")?)
 }
 
