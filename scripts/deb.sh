@@ -4,7 +4,6 @@
 # The packages are compressed with xz. DPKG_DEB_COMPRESSOR_TYPE=none packs large debug programs faster.
 # shellcheck source=scripts/release.sh
 . "$(dirname "${BASH_SOURCE[0]}")/release.sh"
-shopt -s inherit_errexit
 export DPKG_DEB_COMPRESSOR_TYPE=${DPKG_DEB_COMPRESSOR_TYPE:-xz}
 dist=${GJALLARHORN_DIST:-dist}
 maintainer="${DEBFULLNAME:-Gjallarhorn} <${DEBEMAIL:-nobody@gjallarhorn.invalid}>"

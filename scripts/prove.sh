@@ -4,7 +4,6 @@
 # runs the steps whose names match. Each step is listed as passed, failed, or not run and why; benches/results/prove.md has its last run.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-shopt -s inherit_errexit
 export CARGO_TERM_COLOR=never
 scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package prove
 results=benches/results/prove.md

@@ -14,8 +14,8 @@ const READINGS: &str = "var/lib/gjallarhorn-smart/disks.json";
 const DATASETS: &str = "state/zfs-datasets.yaml";
 /// The files of the recording, by their paths below the machine's root.
 const FILES: [&str; 4] = [READINGS, DATASETS, "state/coverage.yaml", "state/dumps/dumps.yaml"];
-/// The samples that depend on these files.
-const REMEMBERED: [&str; 3] = ["smart_", "backup_data", "backup_part"];
+/// The samples that depend on these files. Those about the data of `usb` depend on today's date instead.
+const REMEMBERED: [&str; 3] = ["smart_", r#"backup_data_state{type="dataset",data="tank/"#, "backup_part"];
 const SMARTCTL: &str = r#"#!/bin/sh
 for last; do :; done
 if [ "$last" = --scan ]; then echo '{"json_format_version":[1,0],"smartctl":{"version":[7,4],"exit_status":0},"devices":[]}'; else cat ".$last"; fi

@@ -70,12 +70,17 @@ fn the_record_of_each_release_tells_its_lines_from_those_of_a_person() -> Result
     for release in fully_recorded() {
         let (restored, edited) = (planned(release, "")?, planned(release, "# mine\n")?);
         let changed = |plan: &str| -> Vec<String> {
-            let is_change =
-                |line: &&str| line.starts_with(['-', '+']) && !line.starts_with("+++") && !line.contains(" # ");
+            // From an edited file only items are removed, and the key of an empty list stays.
+            let is_change = |line: &&str| {
+                line.starts_with(['-', '+'])
+                    && line.contains("gjallarhorn")
+                    && !line.starts_with("+++")
+                    && !line.contains(" # ")
+            };
             let shared = plan
                 .split("\n--- ")
                 .filter(|diff| SHARED.iter().any(|file| diff.lines().take(1).any(|line| line.ends_with(file))));
-            shared.flat_map(str::lines).filter(is_change).map(str::to_owned).collect()
+            shared.flat_map(str::lines).filter(is_change).map(|line| line.replace('"', "")).collect()
         };
         assert!(
             changed(&restored).iter().any(|line| line.starts_with('-') && line.contains("gjallarhorn")),
