@@ -107,7 +107,7 @@ states() { # SUITE
       status=1
     fi
   done
-  git checkout -q -- common/zfs/fixtures
+  git checkout -q -- common/zfs/fixtures || status=1
   return $status
 }
 

@@ -8,6 +8,7 @@ use crate::names::{is_this_machine, without_port};
 use crate::verbs::system::{ALERTMANAGER_UNITS, CommandLine, NODE_EXPORTER_UNITS, PROMETHEUS_UNITS, Unit, hostname};
 
 const RESTART_ALWAYS: &str = "[Unit]\nStartLimitIntervalSec=0\n[Service]\nRestart=always\nRestartSec=5";
+const THEN_SETUP: &str = "\nThen run `sudo gjallarhorn-router setup`, which opens it for the partner with a password.";
 
 /// Nothing about servers that are on another machine, or no services of systemd.
 pub(super) fn look(config: &Config) -> Vec<Finding> {
@@ -32,8 +33,9 @@ pub(super) fn look(config: &Config) -> Vec<Finding> {
             findings.extend(gives_up(unit, "if this machine gets its address late, as with DHCP"));
         }
         if unit.pid.is_some() {
-            let changes = [open_api(&command, has_partner), open_cluster(&command)];
-            findings.extend(changes.into_iter().flatten().map(|(what, flag)| with_flag(unit, what, &flag)));
+            let then = if has_partner { THEN_SETUP } else { "" };
+            findings.extend(open_api(&command).map(|(what, flag)| with_flag(unit, what, &format!("{flag}{then}"))));
+            findings.extend(open_cluster(&command).map(|(what, flag)| with_flag(unit, what, &flag)));
         }
     }
     findings
@@ -62,7 +64,8 @@ fn stopped(unit: Unit) -> Option<Finding> {
 fn gives_up(unit: Unit, when: &str) -> Option<Finding> {
     let restarts = matches!(unit.property("Restart")?.as_str(), "always" | "on-failure");
     let what = format!(
-        "{0} stays dead after a reboot {when}. `sudo gjallarhorn-router setup HOST` corrects that. Or add this with `sudo systemctl edit {0}`:",
+        "{0} stays dead after a reboot {when}. If `setup` has added your hosts, run `sudo gjallarhorn-router setup` again. Otherwise add \
+         this with `sudo systemctl edit {0}`:",
         unit.name
     );
     (!restarts || unit.property("StartLimitIntervalUSec")? != "0").then(|| warning(what, RESTART_ALWAYS))
@@ -73,28 +76,24 @@ fn with_flag(unit: Unit, what: &str, flag: &str) -> Finding {
         Some(package) if package.starts_with("prometheus") => format!("ARGS in /etc/default/{package}"),
         _ => "its flags".into(),
     };
-    warning(format!("{} {what}. Add this to {place}, and restart it:", unit.name), flag)
+    warning(format!("{} {what}. Unless they need that, add this to {place}, and restart it:", unit.name), flag)
 }
 
 /// A server that only shows data is left alone once a person has chosen its address.
 fn readable(unit: Unit, port: u16) -> Option<Finding> {
     let command = unit.command_line();
     let is_chosen = ["--web.listen-address", "--web.config.file"].iter().any(|flag| command.value(flag).is_some());
-    let what = "shows its data to other machines without a password, which Gjallarhorn does not need";
+    let what = "shows its data to other machines without a password";
     (unit.pid.is_some() && !is_chosen).then(|| with_flag(unit, what, &format!("--web.listen-address=127.0.0.1:{port}")))
 }
 
 /// What others can do through Alertmanager's API, and the flag against it.
-fn open_api(command: &CommandLine, has_partner: bool) -> Option<(&'static str, String)> {
+fn open_api(command: &CommandLine) -> Option<(&'static str, String)> {
     if command.is_on_loopback() || command.value("--web.config.file").is_some() {
         return None;
     }
-    let what = if has_partner {
-        "lets other machines silence and send alerts without a password. With this address, the next `setup` gives it one"
-    } else {
-        "lets other machines silence and send alerts without a password"
-    };
     let port = command.value("--web.listen-address").and_then(|address| address.rsplit(':').next());
+    let what = "lets other machines silence and send alerts without a password";
     Some((what, format!("--web.listen-address=127.0.0.1:{}", port.unwrap_or("9093"))))
 }
 
@@ -129,7 +128,7 @@ mod tests {
             ("--web.config.file=/a --cluster.tls-config=/b", ""),
         ] {
             let command = CommandLine(flags.split(' ').map(str::to_owned).collect());
-            let found = [open_api(&command, false), open_cluster(&command)].into_iter().flatten();
+            let found = [open_api(&command), open_cluster(&command)].into_iter().flatten();
             assert_eq!(found.map(|(_, flag)| flag).collect::<Vec<_>>().join(" "), wanted, "{flags}");
         }
     }
