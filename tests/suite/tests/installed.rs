@@ -131,7 +131,6 @@ impl<M: Machine> Host<M> {
 }
 
 /// The packages for an architecture from `make package`, or from the folder that `GJALLARHORN_DIST` names.
-#[expect(clippy::disallowed_methods, reason = "the scripts choose the packages")]
 pub(crate) fn packages(architecture: &str) -> Result<Vec<PathBuf>> {
     packages_in(&checkout().join(std::env::var_os("GJALLARHORN_DIST").unwrap_or_else(|| "dist".into())), architecture)
 }

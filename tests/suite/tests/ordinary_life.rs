@@ -82,8 +82,14 @@ mod first_minute {
         Ok(())
     }
 
-    fn a_break(kind: Kind) -> Result<()> {
-        Life::begin("trixie", packages("amd64")?)?.live(&[Event::Fail(Fault { host: Host::Monitor, kind })])
+    /// Each line about the break must name its cause, also while it is repaired.
+    fn a_break(kind: Kind, cause: &str) -> Result<()> {
+        let mut life = Life::begin("trixie", packages("amd64")?)?;
+        life.live(&[Event::Fail(Fault { host: Host::Monitor, kind })])?;
+        let wrong =
+            life.house.phone.lines().into_iter().find(|line| line.text.starts_with('🔴') && !line.text.contains(cause));
+        ensure!(wrong.is_none(), "{wrong:?}");
+        Ok(())
     }
 
     #[test]
@@ -101,19 +107,19 @@ mod first_minute {
     #[test]
     #[ignore = "needs root and the packages"]
     fn a_dead_alertmanager_rings() -> Result<()> {
-        a_break(Kind::AlertmanagerDead)
+        a_break(Kind::AlertmanagerDead, "Alertmanager does not answer")
     }
 
     #[test]
     #[ignore = "needs root and the packages"]
     fn a_dead_prometheus_rings() -> Result<()> {
-        a_break(Kind::PrometheusDead)
+        a_break(Kind::PrometheusDead, "Prometheus does not answer")
     }
 
     #[test]
     #[ignore = "needs root and the packages"]
     fn only_the_watchdog_of_another_project_rings() -> Result<()> {
-        a_break(Kind::OtherRules)
+        a_break(Kind::OtherRules, "rules are not loaded")
     }
 }
 

@@ -19,8 +19,11 @@ use crate::shared::Shared;
 
 /// Between two questions, and before the first.
 const INTERVAL: Duration = Duration::from_secs(30);
-/// The query for our Watchdog alert.
-const FIRING: &str = "/api/v1/query?query=ALERTS%7Balertname%3D%22Watchdog%22%2Cseverity%3D%22info%22%7D";
+/// The query for our Watchdog alert within 150 seconds. A Prometheus that was restarted without the rules shows it for five minutes.
+const FIRING: &str =
+    "/api/v1/query?query=last_over_time(ALERTS%7Balertname%3D%22Watchdog%22%2Cseverity%3D%22info%22%7D%5B150s%5D)";
+/// For so many questions after another break, the Watchdog alert may still be on its way. Prometheus repeats it about every 75 seconds.
+const ON_ITS_WAY: u8 = 3;
 
 /// Starts the questions. Without Alertmanagers it only ends what an earlier configuration has found.
 pub(super) fn start(
@@ -33,12 +36,14 @@ pub(super) fn start(
     tasks.spawn(async move {
         let mut ticks = interval_at(Instant::now() + INTERVAL, INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut patience = 0;
         loop {
             ticks.tick().await;
             let finding = match &alertmanagers {
                 Some(alertmanagers) => find(alertmanagers, Option::as_ref(&prometheus)).await,
                 None => Some((None, false)),
             };
+            let finding = finding.filter(|(found, _)| !is_recovering(*found, &mut patience));
             let event = finding.and_then(|(found, has_other)| shared.engine().probed(DEFAULT_SENDER, found, has_other));
             if let Some(event) = event {
                 let _ = events.submit(event, Vec::new()).await;
@@ -48,6 +53,17 @@ pub(super) fn start(
             }
         }
     });
+}
+
+/// Whether a finding only shows that the servers have just come back. It would advise to change a configuration that is right.
+fn is_recovering(found: Option<ChainBreak>, patience: &mut u8) -> bool {
+    let is_recovering = found == Some(ChainBreak::NotForwarded) && *patience > 0;
+    *patience = match found {
+        Some(ChainBreak::NotForwarded) => patience.saturating_sub(1),
+        Some(_) => ON_ITS_WAY,
+        None => 0,
+    };
+    is_recovering
 }
 
 /// What is broken, and whether Alertmanager has the Watchdog alert of another project; `None` if it does not say.
@@ -95,6 +111,14 @@ mod tests {
             }
         });
         url
+    }
+
+    #[test]
+    fn a_watchdog_on_its_way_is_no_finding_but_one_that_stays_away_is() {
+        let (dead, missing, mut patience) = (Some(ChainBreak::AlertmanagerDown), Some(ChainBreak::NotForwarded), 0);
+        let findings = [missing, dead, missing, missing, missing, missing, dead, None, missing];
+        let left_out = findings.map(|found| is_recovering(found, &mut patience));
+        assert_eq!(left_out, [false, false, true, true, true, false, false, false, false]);
     }
 
     #[tokio::test]

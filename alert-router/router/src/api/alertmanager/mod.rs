@@ -113,7 +113,7 @@ impl Alertmanagers {
     /// The Watchdog alerts of those Alertmanagers that answer, also silenced ones.
     pub(crate) async fn watchdogs(&self) -> Asked<Vec<gjallarhorn_engine::Alert>> {
         let mut asking = JoinSet::new();
-        for server in self.servers.iter().cloned() {
+        for server in self.servers.clone() {
             asking.spawn(async move { Asked::<Vec<Alert>>::of(server.get(WATCHDOGS).await) });
         }
         let (mut all, mut is_dead) = (None::<Vec<_>>, true);
