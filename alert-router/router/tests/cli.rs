@@ -190,7 +190,8 @@ fn alertmanager(config: &str) -> String {
         for mut stream in listener.incoming().map_while(Result::ok) {
             let asks_for_alerts = head(&stream).contains("/alerts");
             let body = if asks_for_alerts { "[]" } else { &status };
-            let _ = write!(stream, "HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n{body}", body.len());
+            let _ =
+                write!(stream, "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: {}\r\n\r\n{body}", body.len());
         }
     });
     url
