@@ -58,8 +58,9 @@ fn listening(program: Program) -> Result<Running> {
 fn with_paths(scrape: &str, folder: &Path) -> String {
     let folder = folder.display();
     let scrape = scrape.replace("ca_file: ca.pem", &format!("ca_file: {folder}/ca.pem, server_name: odin"));
+    // A scrape may take no longer than the interval, and a debug build on a busy machine needs seconds for the hash of a password.
     format!(
-        "global: {{scrape_interval: 1s}}\n{}",
+        "global: {{scrape_interval: 10s}}\n{}",
         scrape.replace("password_file: ", &format!("password_file: {folder}/"))
     )
 }
