@@ -4,6 +4,7 @@
     check.py FOLDER README     FOLDER has the built parts: flux.yaml and PART.yaml
 """
 import sys
+from functools import reduce
 from pathlib import Path
 
 import yaml
@@ -30,7 +31,15 @@ def main(folder: Path, readme: str) -> list[str]:
 
 
 def values(objects: list[dict]) -> dict:
-    return next(one["spec"]["values"] for one in objects if one["kind"] == "HelmRelease")
+    """The values of a part's release, as Flux merges them."""
+    release = next(one["spec"] for one in objects if one["kind"] == "HelmRelease")
+    maps = {one["metadata"]["name"]: one["data"] for one in objects if one["kind"] == "ConfigMap"}
+    files = [yaml.safe_load(maps[source["name"]]["values.yaml"]) for source in release.get("valuesFrom", [])]
+    return reduce(merged, [*files, release["values"]])
+
+
+def merged(base: dict, over: dict) -> dict:
+    return base | {key: merged(base.get(key, {}), value) if isinstance(value, dict) else value for key, value in over.items()}
 
 
 def order(name: str, objects: list[dict], parts: dict, needs: dict) -> list[str]:

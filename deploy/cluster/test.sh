@@ -21,7 +21,8 @@ for part in "$work"/parts/*/; do
   part=$(basename "$part")
   grep -q "name: $part$" "$work/flux.yaml" || fail "deploy/cluster/kustomization.yaml does not list the part $part"
   # Flux makes this file if a folder has none.
-  (cd "$work/parts/$part" && files=$(printf -- '- %s\n' *.yaml) && printf 'resources:\n%s\n' "$files" >kustomization.yaml)
+  [ -e "$work/parts/$part/kustomization.yaml" ] ||
+    (cd "$work/parts/$part" && files=$(printf -- '- %s\n' *.yaml) && printf 'resources:\n%s\n' "$files" >kustomization.yaml)
   "$tools/kubectl" kustomize "$work/parts/$part" >"$work/$part.yaml"
 done
 

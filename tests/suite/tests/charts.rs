@@ -29,7 +29,8 @@ cd "$checkout/deploy/cluster/parts"
 kubectl apply --server-side -f .
 pairs='{{range .items}}{{$part := .metadata.name}}{{$part}} {{$part}} {{range .spec.dependsOn}}{{.name}} {{$part}} {{end}}{{end}}'
 for part in $(kubectl -n flux-system get kustomizations -o go-template="$pairs" | tsort); do
-  kubectl apply --server-side -f "$part"
+  if [ -e "$part/kustomization.yaml" ]; then from=-k; else from=-f; fi
+  kubectl apply --server-side $from "$part"
 done
 "#;
 
@@ -70,6 +71,12 @@ installed overlay
 kubectl delete -k "$checkout/deploy/kustomize/microk8s-addon" --wait=false >&2
 chart
 installed chart
+warnings() { echo "$1" "$("$tools/helm" get notes gjallarhorn -n gjallarhorn | grep -c 'kube-prom-stack has no volume')" counted; }
+warnings without-volume
+storage=$(sed -n 's/^ *storageSpec://p' "$checkout/deploy/cluster/parts/monitoring/microk8s-values.yaml")
+kubectl -n observability patch prometheus kube-prom-stack --type merge --patch "spec: {storage: $storage}" >&2
+chart
+warnings with-volume
 stack monitoring kube-prometheus-stack
 chart
 installed both
@@ -87,6 +94,7 @@ fn the_addon_of_microk8s_accepts_and_selects_the_chart_and_its_overlay() -> Resu
     ensure!(matches!(counts("overlay")[..], [taken, all, 0, 0] if taken == all && all > 9), "{said}");
     let is_whole = |taken, all| taken == all && all > 0;
     ensure!(matches!(counts("chart")[..], [a, b, c, d] if is_whole(a, b) && is_whole(c, d)), "{said}");
+    ensure!(counts("without-volume") == [1] && counts("with-volume") == [0], "{said}");
     // A Prometheus that has selected the chart so far keeps it.
     ensure!(matches!(counts("both")[..], [0, rules, 0, dashboards] if rules > 0 && dashboards > 0), "{said}");
     ensure!(!said.contains("unknown field"), "{said}");

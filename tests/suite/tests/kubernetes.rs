@@ -86,13 +86,17 @@ fn write(node: &Node, path: &str, text: &str) -> Result<()> {
     node.shell(&format!("cat >{path} <<'END'\n{text}\nEND")).map(drop)
 }
 
-/// Starts Alertmanager with the configuration on the page.
+/// The documented values of kube-prometheus-stack.
+fn stack_values() -> Result<Value> {
+    Ok(yaml_serde::from_str(&tree::read(&checkout().join("deploy/cluster/parts/monitoring/microk8s-values.yaml"))?)?)
+}
+
+/// Starts Alertmanager with the documented configuration.
 fn start_alertmanager(node: &Node) -> Result<()> {
     let package = Package::unpack("prometheus-alertmanager")?;
     let (program, pages) = (package.file("bin/prometheus-alertmanager"), package.file("share/prometheus"));
     node.add_image("localhost/alertmanager:1", &program, Some(&pages))?;
-    let values: Value = yaml_serde::from_str(yaml_block(&page()?, "defaultRules:")?)?;
-    write(node, "/var/lib/alertmanager.yaml", &values["alertmanager"]["config"].to_string())?;
+    write(node, "/var/lib/alertmanager.yaml", &stack_values()?["alertmanager"]["config"].to_string())?;
     node.shell("kubectl -n monitoring create configmap alertmanager --from-file=/var/lib/alertmanager.yaml")?;
     node.apply(include_str!("kubernetes/alertmanager.yaml")).map(drop)
 }

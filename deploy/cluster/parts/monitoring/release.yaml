@@ -17,6 +17,8 @@ spec:
   # New versions need new CRDs, which Flux does not upgrade by default.
   upgrade: {crds: CreateReplace}
   chart: {spec: {chart: kube-prometheus-stack, version: 88.5.3, sourceRef: {kind: HelmRepository, name: kube-prometheus-stack}}}
+  valuesFrom: [{kind: ConfigMap, name: microk8s-values}]
+  # What this cluster adds to microk8s-values.yaml.
   values:
     # Prometheus, Alertmanager and Grafana run away from the node with the pool: they must keep working while it is down.
     prometheus:
@@ -41,12 +43,6 @@ spec:
       nodeSelector: {monitoring: "true"}
       # Whoever reaches Grafana may read it. OAuth2 Proxy decides who that is.
       grafana.ini: {auth.anonymous: {enabled: true, org_role: Viewer}}
-
-    # Alerts name the host, not its address.
-    prometheus-node-exporter:
-      prometheus:
-        monitor:
-          relabelings: [{sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: instance}]
 
     # Whether Flux could apply what is in Git. Its own metrics no longer say so.
     kube-state-metrics:
@@ -79,18 +75,10 @@ spec:
                 metricNamePrefix: gotk
                 metrics: [{name: resource_info, help: A GitRepository of Flux., each: *each, labelsFromPath: *labels}]
 
-    # MicroK8s runs these in one process, whose metrics the chart does not find. Their alerts would always fire.
-    kubeControllerManager: {enabled: false}
-    kubeScheduler: {enabled: false}
-    kubeProxy: {enabled: false}
-    # MicroK8s has dqlite instead of etcd. Gjallarhorn watches it.
-    kubeEtcd: {enabled: false}
     defaultRules:
       # The part gjallarhorn has rules for the same, made for a small cluster.
       rules: {kubernetesApps: false, kubernetesResources: false, kubernetesStorage: false, nodeExporterAlerting: false}
       disabled:
-        # It mutes all alerts of severity info, also those of Gjallarhorn.
-        InfoInhibitor: true
         # The part gjallarhorn sends one message about a node that is down. Each of these would send another one.
         KubeAPIInstanceUnreachable: true
         KubeNodeNotReady: true
@@ -110,20 +98,10 @@ spec:
         nodeSelector: {monitoring: "true"}
         # two-routers: replicas: 2
         # two-routers: podAntiAffinity: hard
-        storage: {volumeClaimTemplate: {spec: {resources: {requests: {storage: 1Gi}}}}}
         # Optional, because the part gjallarhorn brings this Secret later.
         volumes: [{name: token, secret: {secretName: token, optional: true}}]
         volumeMounts: [{name: token, mountPath: /etc/alertmanager/secrets/token, readOnly: true}]
       config:
-        # All alerts go to Gjallarhorn's router, also the Watchdog, which the chart would drop: the router notices when it stops.
-        route:
-          receiver: gjallarhorn
-          group_by: [alertname, instance, cluster]
-          group_wait: 10s
-          group_interval: 1m
-          repeat_interval: 4h
-          routes:
-            - {matchers: ['alertname="Watchdog"'], repeat_interval: 1m}
         receivers:
           - name: gjallarhorn
             webhook_configs:

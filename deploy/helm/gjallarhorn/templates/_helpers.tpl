@@ -85,20 +85,25 @@ affinity: {{- toYaml . | nindent 2 }}
 {{/*
 The `labels` of rules and monitors, and the `namespace` of dashboards. If the label `release` is the default and the cluster's only
 Prometheus selects another one, that is used. The Grafana of MicroK8s' addon reads dashboards only in its own namespace.
+`withoutVolume` names that Prometheus if its data ends with its pod.
 */}}
 {{- define "gjallarhorn.stack" -}}
 {{- $monitoring := .Values.monitoring }}
 {{- $labels := deepCopy (default dict $monitoring.labels) }}
 {{- $namespace := $monitoring.dashboards.namespace }}
+{{- $withoutVolume := "" }}
 {{- if and $monitoring.detect (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/Prometheus") }}
 {{- $all := (lookup "monitoring.coreos.com/v1" "Prometheus" "" "").items | default list }}
 {{- if eq (len $all) 1 }}
 {{- $release := dig "spec" "ruleSelector" "matchLabels" "release" "" (first $all) }}
 {{- if and $release (eq (toString $labels.release) "kube-prometheus-stack") }}{{ $_ := set $labels "release" $release }}{{ end }}
 {{- if eq $release "kube-prom-stack" }}{{ $namespace = default (first $all).metadata.namespace $namespace }}{{ end }}
+{{- if not (dig "spec" "storage" "volumeClaimTemplate" "spec" "" (first $all)) }}
+{{- $withoutVolume = printf "%s/%s" (first $all).metadata.namespace (first $all).metadata.name }}
 {{- end }}
 {{- end }}
-{{- toYaml (dict "labels" $labels "namespace" $namespace) }}
+{{- end }}
+{{- toYaml (dict "labels" $labels "namespace" $namespace "withoutVolume" $withoutVolume) }}
 {{- end }}
 
 {{/* The label selector for the pods of a component. That of the router includes its standby. */}}

@@ -1,0 +1,1 @@
+../../../cluster/parts/monitoring/microk8s-values.yaml
