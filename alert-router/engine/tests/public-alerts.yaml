@@ -2,7 +2,8 @@
 # shape that those of the sets have: what they name, in which order, and what they append.
 # public-alerts.md shows what a phone makes of each; the test `engine/public.rs` keeps both together.
 #
-# `from` names the labels that Prometheus adds for the exporter which reported the alert. `labels` are the alert's own. In
+# `from` names the labels that Prometheus adds for the exporter which reported the alert. `labels` are the alert's own, and
+# replace those of the same name, as with `honorLabels`. A rule that aggregates has no `from`. In
 # `texts` a label in braces stands for its value, and `{value}` for the number that the rule found. An entry with `alerts` is
 # a group of several; each of them changes some labels.
 
@@ -10,6 +11,9 @@ from:
   kube-state-metrics: &ksm
     job: kube-state-metrics
     instance: 10.1.2.3:8080
+    namespace: monitoring
+    pod: kps-kube-state-metrics-6c586bf4c8-x7k2p
+    container: kube-state-metrics
     endpoint: http
     service: kps-kube-state-metrics
     prometheus: monitoring/kps-prometheus
@@ -17,6 +21,7 @@ from:
     job: kubelet
     instance: 192.168.1.12:10250
     node: odin
+    namespace: kube-system
     endpoint: https-metrics
     metrics_path: /metrics
     service: kps-kubelet
@@ -145,6 +150,7 @@ sets:
           - {namespace: db, job_name: pg-dump-29392680}
       - name: KubeJobNotCompleted
         severity: warning
+        from: *ksm
         labels: {namespace: photos, job_name: restic-backup-29391240}
         summary: Job is running for too long
         description: Job {namespace}/{job_name} is still running 12h 0m 0s after its start on cluster .
@@ -571,7 +577,7 @@ sets:
           - {instance: "https://home.example.org"}
       - name: EndpointDown
         severity: critical
-        labels: {job: prometheus-blackbox-exporter, instance: "https://jellyfin.example.org", target: jellyfin, namespace: monitoring, pod: prometheus-blackbox-exporter-6f7d9-k2x, service: prometheus-blackbox-exporter, container: blackbox-exporter}
+        labels: {job: prometheus-blackbox-exporter, instance: "https://jellyfin.example.org", target: jellyfin, namespace: monitoring, pod: prometheus-blackbox-exporter-6f7d9c5b84-k2x7w, service: prometheus-blackbox-exporter, container: blackbox-exporter}
         summary: Endpoint {instance} silent
 
   - name: Certificates (cert-manager, Traefik)
@@ -596,7 +602,7 @@ sets:
         description: Nothing issues or renews a certificate for as long as cert-manager isn't running.
       - name: Cert-managerCertificateExpiringSoon
         severity: warning
-        labels: {job: cert-manager, instance: "10.1.2.30:9402", namespace: cert-manager, pod: cert-manager-7c8f-q9d, exported_namespace: media, name: jellyfin-tls, issuer_name: letsencrypt}
+        labels: {job: cert-manager, instance: "10.1.2.30:9402", container: cert-manager, service: cert-manager, endpoint: metrics, namespace: cert-manager, pod: cert-manager-7c8f6d5b49-q9d2x, exported_namespace: media, name: jellyfin-tls, issuer_name: letsencrypt}
         value: '1.6e+06'
         summary: Cert-Manager validity near its end (instance {instance})
         description: "The certificate {name} is valid for under 21 days.\n  VALUE = {value}\n  LABELS = map[name:jellyfin-tls]"
@@ -608,7 +614,7 @@ sets:
         description: The shortest validity among the certificates that Traefik presents is {value} days, for {sans}, and so lies between 7 and 14 days from now.
       - name: TraefikHighHttp5xxErrorRateService
         severity: critical
-        labels: {exported_service: media-jellyfin-8096@kubernetes, job: traefik, instance: "10.1.2.40:9100", namespace: traefik, pod: traefik-6c5b-8xz, service: traefik-metrics}
+        labels: {exported_service: media-jellyfin-8096@kubernetes, job: traefik, instance: "10.1.2.40:9100", namespace: traefik, pod: traefik-6c5b7d9f48-8xz4k, service: traefik-metrics}
         value: '11.2'
         summary: Traefik gets many 5xx from a backend (instance {instance})
         description: "Traefik backend answers with 5xx in over 5%\n  VALUE = {value}\n  LABELS = map[service:media-jellyfin-8096]"
@@ -649,7 +655,7 @@ sets:
         description: The application {dest_server}/{project}/{name} has reported its own condition as {health_status} during 15m.
       - name: ArgocdServiceNotSynced
         severity: warning
-        labels: {job: argocd-metrics, instance: "10.1.2.50:8082", namespace: argocd, pod: argocd-application-controller-0, project: default, name: jellyfin}
+        labels: {job: argocd-metrics, instance: "10.1.2.50:8082", container: argocd-metrics, service: argocd-metrics, endpoint: metrics, namespace: argocd, pod: argocd-application-controller-0, project: default, name: jellyfin}
         value: '1'
         summary: ArgoCD workload behind Git (instance {instance})
         description: "Service {name} under argo differs from its repository.\n  VALUE = {value}\n  LABELS = map[name:jellyfin]"
@@ -670,18 +676,23 @@ sets:
           - {schedule: daily-db}
       - name: VeleroUnsuccessfulBackup
         severity: warning
-        labels: {job: velero, instance: "10.1.2.60:8085", namespace: velero, pod: velero-5d8c-2kq, schedule: daily-media}
+        labels: {job: velero, instance: "10.1.2.60:8085", container: velero, service: velero, endpoint: metrics, namespace: velero, pod: velero-5d8c7b6f94-2kq7w, schedule: daily-media}
         summary: Velero run of the plan {schedule} made no copy.
         description: Velero made no copy for {schedule}.
       - name: MinioClusterDiskOffline
         severity: critical
-        labels: {job: minio, instance: "10.1.2.70:9000", namespace: minio, pod: minio-0, server: "minio-0:9000"}
+        labels: {job: minio, instance: "10.1.2.70:9000", container: minio, service: minio, endpoint: metrics, namespace: minio, pod: minio-0, server: "minio-0:9000"}
         value: '1'
         summary: Minio drive missing (instance {instance})
         description: "Minio is missing a drive\n  VALUE = {value}\n  LABELS = map[server:minio-0:9000]"
+      - name: LonghornNodeStorageWarning
+        severity: warning
+        labels: {job: longhorn-backend, instance: "10.1.2.80:9500", container: longhorn-manager, service: longhorn-backend, endpoint: manager, namespace: longhorn-system, pod: longhorn-manager-9fj2k, node: pi-1}
+        summary: Room for replicas is short.
+        description: '{node} has given 74% of its room to replicas.'
       - name: LonghornVolumeStatusWarning
         severity: warning
-        labels: {job: longhorn-backend, instance: "10.1.2.80:9500", namespace: longhorn-system, pod: longhorn-manager-9fj2k, container: longhorn-manager, issue: 'Longhorn volume is Degraded.'}
+        labels: {job: longhorn-backend, instance: "10.1.2.80:9500", service: longhorn-backend, endpoint: metrics, namespace: longhorn-system, pod: longhorn-manager-9fj2k, container: longhorn-manager, issue: 'Longhorn volume is Degraded.'}
         summary: Longhorn volume {volume} is short of a copy
         description: Longhorn volume {volume} on {node} has lacked a copy during 5 minutes.
         alerts:
@@ -689,13 +700,13 @@ sets:
           - {volume: pvc-90ac1177, node: pi-2, pvc: data-postgres-0, pvc_namespace: db}
       - name: LonghornVolumeActualSpaceUsedWarning
         severity: warning
-        labels: {job: longhorn-backend, instance: "10.1.2.80:9500", namespace: longhorn-system, pod: longhorn-manager-9fj2k, volume: pvc-1b7f2d40, node: pi-1, pvc: jellyfin-config, pvc_namespace: media}
+        labels: {job: longhorn-backend, instance: "10.1.2.80:9500", container: longhorn-backend, service: longhorn-backend, endpoint: metrics, namespace: longhorn-system, pod: longhorn-manager-9fj2k, volume: pvc-1b7f2d40, node: pi-1, pvc: jellyfin-config, pvc_namespace: media}
         value: '91.20943'
         summary: The data and snapshots of a Longhorn volume take over 90% of its size.
         description: The data and snapshots of Longhorn volume {volume} on {node} have taken {value}% of its size during 5 minutes.
       - name: OpenebsUsedPoolCapacity
         severity: warning
-        labels: {job: openebs, instance: "10.1.2.90:9500", namespace: openebs, pod: cstor-pool-7d4f-x9k, pool: cstor-disk-pool}
+        labels: {job: openebs, instance: "10.1.2.90:9500", container: openebs, service: openebs, endpoint: metrics, namespace: openebs, pod: cstor-pool-7d4f8c6b59-x9k2m, pool: cstor-disk-pool}
         value: '84.1'
         summary: OpenEBS storage nearly full (instance {instance})
         description: "OpenEBS storage filled to over 80%\n  VALUE = {value}\n  LABELS = map[pool:cstor-disk-pool]"
@@ -732,7 +743,7 @@ sets:
     alerts:
       - name: PostgresqlDown
         severity: critical
-        labels: {job: postgres-exporter, instance: "10.1.2.100:9187", namespace: db, pod: postgres-exporter-5c9d-x8w, service: postgres-exporter, server: "postgres:5432"}
+        labels: {job: postgres-exporter, instance: "10.1.2.100:9187", container: postgres-exporter, endpoint: metrics, namespace: db, pod: postgres-exporter-5c9d7f8b64-x8w2q, service: postgres-exporter, server: "postgres:5432"}
         value: '0'
         summary: Postgresql silent (instance {instance})
         description: "Postgresql server takes no connection\n  VALUE = {value}\n  LABELS = map[server:postgres:5432]"

@@ -1,6 +1,8 @@
 //! Finds the object that an alert is about in its labels: the pod, volume, disk or address that a person would name. It is never
 //! the address of the exporter that reported it.
 
+use super::reporter::{Reporter, is_of_reporter};
+use super::thing::deployment_of;
 use crate::state::PackedLabels;
 use crate::text::{clean, cut};
 
@@ -124,8 +126,8 @@ pub(super) fn is_specific(name: &str) -> bool {
 
 /// Whether a label is about the alert, and not about the exporter that reported it.
 pub(crate) fn is_informative(labels: &PackedLabels, name: &str) -> bool {
-    let of_exporter = ["pod", "container", "namespace"].contains(&name) && reporter(labels) != Reporter::Kubernetes;
-    is_specific(name) && !of_exporter
+    let of_exporter = ["pod", "container", "namespace"].contains(&name) && !is_from_kubernetes(labels);
+    is_specific(name) && !of_exporter && !is_of_reporter(labels, name)
 }
 
 /// The object that an alert is about.
@@ -148,6 +150,17 @@ impl AffectedObject {
         Some(Self { kind, label, name, host })
     }
 
+    /// The node in the place of the scraped pod, if the rule's text names only the node. An agent on each node reports in that way.
+    pub(super) fn or_node_in(self, text: &str, labels: &PackedLabels) -> Self {
+        let is_only_scraped = self.kind == &POD && !is_from_kubernetes(labels) && !text.contains(&self.label);
+        match value(labels, "node") {
+            Some(node) if is_only_scraped && text.contains(&node) => {
+                Self { kind: &HOST, label: node.clone(), name: node, ..self }
+            }
+            _ => self,
+        }
+    }
+
     /// Its name in a line that begins with `first`; `None` if both have the same name.
     pub(super) fn name_beside(&self, first: &Self) -> Option<String> {
         match &self.host {
@@ -162,58 +175,40 @@ impl AffectedObject {
 /// The kind of the affected object and the value of its label.
 fn find_object(labels: &PackedLabels) -> Option<(&'static Kind, String)> {
     let by_label = |kind: &'static Kind| Some((kind, kind.labels.iter().find_map(|label| value(labels, label))?));
-    let pod_if = |wanted: Reporter| by_label(&POD).filter(|_| reporter(labels) == wanted);
+    let pod_if = |is_affected: bool| by_label(&POD).filter(|_| is_affected);
     let probed = value(labels, "instance").filter(|instance| instance.contains("://"));
     probed
         .map(|address| (&ADDRESS, without_scheme(&address)))
         .or_else(|| OBJECTS.iter().find_map(by_label))
-        .or_else(|| pod_if(Reporter::Kubernetes))
+        .or_else(|| pod_if(is_from_kubernetes(labels)))
         .or_else(|| by_label(kind_of_name(labels)))
         .or_else(|| HOST_PARTS.iter().find_map(by_label))
-        .or_else(|| pod_if(Reporter::Itself))
+        .or_else(|| pod_if(Reporter::of(labels) == Reporter::Itself))
         .or_else(|| by_label(&NAMESPACE).filter(|_| node(labels).is_none()))
 }
 
-/// The host of the affected object. If only the exporter's pod is known, that.
+/// The host of the affected object. If only the exporter's pod is known, its Deployment, or else that pod.
 pub(crate) fn host(labels: &PackedLabels) -> Option<String> {
     node(labels).or_else(|| {
-        let pod = value(labels, "pod").filter(|_| reporter(labels) != Reporter::Kubernetes)?;
-        Some(in_namespace(labels, &pod))
+        let pod = value(labels, "pod").filter(|_| !is_from_kubernetes(labels))?;
+        Some(in_namespace(labels, deployment_of(&pod).unwrap_or(&pod)))
     })
 }
 
 /// The host's name, or its address if there is no name. The address of a pod is not one of a host.
-pub(super) fn node(labels: &PackedLabels) -> Option<String> {
+pub(crate) fn node(labels: &PackedLabels) -> Option<String> {
     if let Some(name) = HOST_LABELS.iter().find_map(|label| value(labels, label)) {
         return Some(without_port(&name).to_owned());
     }
     let instance = value(labels, "instance").filter(|instance| !instance.contains("://"))?;
     // Of all exporters in pods, only the node exporter listens on the node's own address.
     let in_pod = value(labels, "pod").is_some_and(|pod| !pod.contains("node")) && is_address(&instance);
-    let of_kubernetes = labels.get("job").is_some_and(|job| job.contains("state-metrics"));
-    (!in_pod && !of_kubernetes).then(|| without_port(&instance).to_owned())
+    (!in_pod).then(|| without_port(&instance).to_owned())
 }
 
-/// The program whose metric the alert uses. It decides what the label `pod` means.
-#[derive(PartialEq)]
-enum Reporter {
-    /// Kubernetes reports about its objects: `pod` is the affected one.
-    Kubernetes,
-    /// A program reports about itself: `pod` is where it runs.
-    Itself,
-    /// An exporter reports about something else: its own pod does not matter.
-    Exporter,
-}
-
-fn reporter(labels: &PackedLabels) -> Reporter {
-    let job = labels.get("job").unwrap_or_default();
-    if job.is_empty() || ["state-metrics", "kubelet", "cadvisor"].iter().any(|name| job.contains(name)) {
-        Reporter::Kubernetes
-    } else if job.contains("exporter") {
-        Reporter::Exporter
-    } else {
-        Reporter::Itself
-    }
+/// Whether the label `pod` names a pod that Kubernetes reports about, and not the one that was scraped.
+fn is_from_kubernetes(labels: &PackedLabels) -> bool {
+    matches!(Reporter::of(labels), Reporter::StateMetrics | Reporter::Kubernetes)
 }
 
 /// The kind of object in the label `name`, which exporters use for many kinds.
@@ -229,10 +224,11 @@ fn kind_of_name(labels: &PackedLabels) -> &'static Kind {
 }
 
 /// A label's value as one clean line. If the exporter and the object have the same label, Prometheus renames that of the object
-/// to `exported_…`.
+/// to `exported_…`. A label that is only about the exporter has no value.
 fn value(labels: &PackedLabels, name: &str) -> Option<String> {
     let exported = labels.iter().find(|(label, _)| label.strip_prefix("exported_") == Some(name));
-    let value = exported.map(|(_, value)| value).or_else(|| labels.get(name))?;
+    let value =
+        exported.map(|(_, value)| value).or_else(|| labels.get(name).filter(|_| !is_of_reporter(labels, name)))?;
     Some(cut(&clean(value), MAX_NAME)).filter(|value| !value.is_empty())
 }
 

@@ -4,12 +4,13 @@
 //! markup of each target.
 //!
 //! `summary` reads the annotations of rules that follow our convention. `third_party` makes a line for the alerts of other rule
-//! sets, with `affected_object` and `tidy`. `combined` describes several alerts in one line.
+//! sets, with `affected_object` and `tidy`. `reporter` tells the exporter's labels from the object's. `combined` describes several alerts in one line.
 
 mod affected_object;
 pub(crate) mod causes;
 mod combined;
 mod ending;
+mod reporter;
 mod summary;
 mod thing;
 mod third_party;

@@ -5,7 +5,9 @@ use crate::names::hash_number;
 use crate::state::PackedLabels;
 
 /// The characters of the names that Kubernetes generates (`k8s.io/apimachinery/pkg/util/rand`).
-const GENERATED: &str = "bcdfghjklmnpqrstvwxz2456789";
+pub(super) const GENERATED: &str = "bcdfghjklmnpqrstvwxz2456789";
+/// The longest name that Kubernetes generates.
+const MAX_GENERATED: usize = 63;
 /// Labels that have another value in each pod.
 const OF_ONE_POD: [&str; 5] = ["uid", "id", "container_id", "pod_ip", "image_id"];
 
@@ -24,13 +26,27 @@ pub(crate) fn thing_id(labels: &PackedLabels) -> u64 {
 }
 
 /// `wiki` for `wiki-6d9f7c5b8-x2x4k` of a deployment, `wiki-x2x4k` of a daemon set, and `wiki-29391234-x2x4k` of a cron job.
-fn owner_of_pod(name: &str) -> &str {
-    let is_generated = |part: &str| part.chars().all(|letter| GENERATED.contains(letter));
+pub(super) fn owner_of_pod(name: &str) -> &str {
     let owner = without_suffix(name, |part| part.len() == 5 && is_generated(part));
     if owner == name {
         return name;
     }
     without_suffix(owner, |part| is_scheduled_time(part) || ((6..=10).contains(&part.len()) && is_generated(part)))
+}
+
+/// `wiki` for `wiki-6d9f7c5b8-x2x4k`; `None` for a pod that is not of a Deployment.
+pub(super) fn deployment_of(pod: &str) -> Option<&str> {
+    let (before, last) = pod.rsplit_once('-').filter(|(_, last)| is_generated(last))?;
+    // A name that is too long is cut before its last five characters.
+    if pod.len() == MAX_GENERATED && last.len() > 5 {
+        return Some(before);
+    }
+    let (deployment, hash) = before.rsplit_once('-')?;
+    (last.len() == 5 && (6..=10).contains(&hash.len()) && is_generated(hash)).then_some(deployment)
+}
+
+fn is_generated(part: &str) -> bool {
+    part.chars().all(|letter| GENERATED.contains(letter))
 }
 
 /// A cron job names its jobs by the minutes since 1970.

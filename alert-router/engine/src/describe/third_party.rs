@@ -26,11 +26,11 @@ pub(super) struct ThirdParty<'a> {
 impl<'a> ThirdParty<'a> {
     pub(super) fn new(alert: &'a TrackedAlert) -> Self {
         let labels = &alert.labels;
-        let object = AffectedObject::from_labels(labels);
+        let texts = ["summary", "message", "description"].into_iter().filter_map(|name| annotation(alert, name));
+        let texts: Vec<String> = texts.collect();
+        let object = AffectedObject::from_labels(labels).map(|object| object.or_node_in(&texts.join(" "), labels));
         let host = object.as_ref().and_then(|object| object.host.as_deref());
-        let annotations = ["summary", "message", "description"].into_iter();
-        let texts = annotations.filter_map(|name| annotation(alert, name));
-        let mut texts = texts.map(|text| tidy(&text, labels, host)).filter(|text| !text.is_empty());
+        let mut texts = texts.iter().map(|text| tidy(text, labels, host)).filter(|text| !text.is_empty());
         let summary = texts.next().unwrap_or_else(|| spaced_name(&clean(labels.get("alertname").unwrap_or_default())));
         // A summary of several sentences contains everything that its author wants in the line.
         let details = texts.filter(|_| !summary.contains(". ")).flat_map(|text| sentences(&text)).collect();

@@ -144,6 +144,19 @@ fn no_line_is_too_long_or_names_the_exporters_address() {
 }
 
 #[test]
+fn no_message_names_the_pod_of_an_exporter() {
+    for case in sets().iter().flat_map(|set| &set.alerts) {
+        let alerts = case.alerts();
+        let is_exporter = |pod: &&String| pod.contains("exporter") || pod.contains("state-metrics");
+        if let Some(pod) = alerts[0].labels.get("pod").filter(is_exporter) {
+            let Preview { line, mail, .. } = shown(&alerts);
+            assert!(!line.contains(pod) && !mail.subject.contains(pod), "{line}");
+            assert!(!mail.text.contains("pod: ") && !mail.text.contains("container: "), "{}", mail.text);
+        }
+    }
+}
+
+#[test]
 fn every_alert_of_a_group_can_be_told_apart() {
     for case in sets().iter().flat_map(|set| &set.alerts).filter(|case| case.alerts.len() > 1) {
         let shown = shown(&case.alerts());
