@@ -205,6 +205,9 @@ tests:
         values: 3x100
       - series: rpi_psu_max_current_amperes{job="gjallarhorn-exporter",instance="pi-2"}
         values: 5x100
+      - {series: 'rpi_usb_max_current_enabled{job="gjallarhorn-exporter",instance="odrerir"}', values: 0x100}
+      - {series: 'rpi_psu_max_current_amperes{job="gjallarhorn-exporter",instance="on-poe"}', values: 3x100}
+      - {series: 'rpi_usb_max_current_enabled{job="gjallarhorn-exporter",instance="on-poe"}', values: 1x100}
     alert_rule_test:
       - {alertname: PiPsuWeak, eval_time: 50m, exp_alerts: []}
       - alertname: PiPsuWeak

@@ -238,3 +238,86 @@ tests:
               description: "A label does not change what a node does. Whoever trusts it misjudges HA, or restarts a voter as if it were a worker."
               runbook_url: "/runbooks/NodeRoleLabelWrong"
               nodes: "pi-4"
+
+  - name: a Node is not ready, and no other alert says why
+    interval: 1m
+    input_series:
+      - {series: 'quorum_kubernetes_node_ready{job="e",instance="pi-1",cluster="microk8s",node="pi-1"}', values: 0x15 1x5}
+      - {series: 'quorum_api_server_ready{job="e",instance="pi-1",cluster="microk8s",node="pi-1"}', values: 1x20}
+      - {series: 'quorum_kubernetes_node_ready{job="e",instance="pi-1",cluster="microk8s",node="no-api"}', values: 0x20}
+      - {series: 'quorum_api_server_ready{job="e",instance="pi-1",cluster="microk8s",node="no-api"}', values: 0x20}
+      - {series: 'quorum_kubernetes_node_ready{job="e",instance="pi-1",cluster="microk8s",node="off"}', values: 0x20}
+      - {series: 'quorum_peer_up{job="e",instance="pi-1",cluster="microk8s",node="off"}', values: 0x20}
+      - {series: 'quorum_kubernetes_node_ready{job="e",instance="pi-1",cluster="microk8s",node="old-name"}', values: 0x20}
+      - {series: 'quorum_kubernetes_node_mismatch{job="e",instance="pi-1",cluster="microk8s",node="old-name",reason="left_over"}', values: 1x20}
+      - {series: 'quorum_kubernetes_node_ready{job="e",instance="pi-1",cluster="microk8s",node="rebooted"}', values: 0x9 1x11}
+    alert_rule_test:
+      - {alertname: NodeNotReady, eval_time: 11m}
+      - alertname: NodeNotReady
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: microk8s, node: pi-1, instance: pi-1}
+            exp_annotations:
+              evidence: "fault 780 780 NodeNotReady/warning/microk8s/pi-1\ninterval 60"
+              summary: "microk8s: Node pi-1 is not ready, its pods do not run. Check kubelite and containerd there"
+              over: "microk8s: pi-1, Node not ready alert cleared"
+              action: "See why: `microk8s kubectl describe node pi-1`. On pi-1: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`."
+              description: "Kubernetes starts its pods on other nodes, except those with a volume on this one."
+              runbook_url: "/runbooks/NodeNotReady"
+      - {alertname: NodeNotReady, eval_time: 19m}
+
+  - name: server.crt expires on one node, and then on the other
+    interval: 1m
+    input_series:
+      - {series: 'quorum_api_server_ready{job="e",instance="pi-1",cluster="microk8s",node="pi-1"}', values: 0x20}
+      - {series: 'quorum_api_server_fault{job="e",instance="pi-1",cluster="microk8s",node="pi-1",reason="certificate_expired"}', values: 1x20}
+      - {series: 'quorum_api_server_ready{job="e",instance="pi-1",cluster="microk8s",node="pi-2"}', values: 1x9 0x10}
+      - {series: 'quorum_api_server_fault{job="e",instance="pi-1",cluster="microk8s",node="pi-2",reason="certificate_expired"}', values: _x10 1x10}
+    alert_rule_test:
+      - alertname: ApiServerDown
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: microk8s, node: pi-1, instance: pi-1}
+            exp_annotations:
+              evidence: "fault 480 480 ApiServerDown/warning/microk8s/pi-1\ninterval 60"
+              summary: "microk8s: Kubernetes is not ready on pi-1, server.crt has expired. Renew it"
+              over: "microk8s: pi-1, API server alert cleared"
+              action: "On pi-1: `sudo microk8s refresh-certs -e server.crt`."
+              description: "The API server on this node is not ready, although the host is up. Another node still has one."
+              runbook_url: "/runbooks/ApiServerDown"
+      - alertname: KubernetesDown
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: microk8s}
+            exp_annotations:
+              evidence: "fault 1080 1080 KubernetesDown/critical/microk8s\ninterval 60"
+              summary: "microk8s: Kubernetes is down, server.crt has expired. Renew it on each node"
+              over: "microk8s: Kubernetes down alert cleared"
+              action: "On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`. Do not run `microk8s leave`, `remove-node` or `reset`."
+              description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
+              runbook_url: "/runbooks/KubernetesDown"
+
+  - name: a voter with damaged files is not told to start
+    interval: 1m
+    input_series:
+      - {series: 'quorum_failures_tolerable{job="e",instance="pi-1",cluster="microk8s"}', values: 0x20}
+      - {series: 'quorum_voters{job="e",instance="pi-1",cluster="microk8s"}', values: 3x20}
+      - {series: 'quorum_peer_up{job="e",instance="pi-1",cluster="microk8s",node="pi-3"}', values: 0x20}
+      - {series: 'quorum_member_info{job="e",instance="pi-1",cluster="microk8s",node="pi-3",role="voter"}', values: 1x20}
+      - {series: 'quorum_member_down_cause{job="e",instance="pi-1",cluster="microk8s",node="pi-3",cause="files_damaged"}', values: 1x20}
+      - {series: 'quorum_raft_last_index{job="e",instance="pi-1",cluster="microk8s"}', values: 900+600x20}
+      - {series: 'quorum_raft_last_index{job="e",instance="pi-3",cluster="microk8s"}', values: 900x20}
+    alert_rule_test:
+      - {alertname: VoterLagging, eval_time: 9m}
+      - alertname: QuorumNoTolerance
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: microk8s}
+            exp_annotations:
+              evidence: "fault 720 720 QuorumNoTolerance/critical/microk8s\ninterval 60"
+              summary: "microk8s: one more failure stops the cluster (pi-3 has damaged files). Do not restart any node"
+              over: "microk8s: lost HA alert cleared"
+              action: "A start does not repair pi-3: let it leave and join again, as the runbook says. Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`."
+              description: "Just enough voters are left for a quorum. `microk8s status` still says \"high-availability: yes\"."
+              runbook_url: "/runbooks/QuorumNoTolerance"
+              nodes: pi-3

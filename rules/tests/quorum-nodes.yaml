@@ -287,7 +287,7 @@ tests:
       - {series: 'quorum_peer_up{job="e",instance="pi-1",cluster="microk8s",node="pi-2"}', values: 0x40}
       - {series: 'quorum_member_info{job="e",instance="pi-1",cluster="microk8s",node="pi-3",role="standby"}', values: 1x40}
       - {series: 'quorum_peer_up{job="e",instance="pi-1",cluster="microk8s",node="pi-3"}', values: 1x40}
-      - {series: 'quorum_member_info{job="e",instance="pi-1",cluster="microk8s",node="pi-4",role="spare"}', values: 1x40}
+      - {series: 'quorum_member_info{job="e",instance="pi-1",cluster="microk8s",node="pi-4",role="spare",address="10.0.0.4:19001"}', values: 1x40}
       - {series: 'quorum_peer_up{job="e",instance="pi-1",cluster="microk8s",node="pi-4"}', values: 0x40}
       - {series: 'quorum_member_info{job="e",instance="pi-1",cluster="microk8s",node="pi-5",role="standby"}', values: 1x40}
       - {series: 'quorum_peer_up{job="e",instance="pi-1",cluster="microk8s",node="pi-5"}', values: 0x40}
@@ -302,7 +302,7 @@ tests:
               evidence: "fault 780 780 GhostMember/warning/microk8s/pi-4\ninterval 60"
               summary: "microk8s: member pi-4 is down, it has a gap in its log. See the runbook"
               over: "microk8s: member pi-4, not responding alert cleared"
-              action: "On pi-4: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `microk8s remove-node pi-4 --force`."
+              action: "On pi-4: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `microk8s remove-node 10.0.0.4 --force`."
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
               runbook_url: /runbooks/GhostMember
           - exp_labels: {severity: warning, cluster: microk8s, node: pi-5, instance: pi-5}

@@ -19,6 +19,10 @@ groups:
         {{ with .Labels.reason }}{{ if eq . "down" }}does not run
         {{- else if eq . "timeout" }}does not respond
         {{- else if eq . "no_datastore" }}cannot use its datastore{{ else }}is not ready{{ end }}{{ end }}
+      # In a text: whether an API server of the cluster, or that of the alert's node, presents an expired certificate.
+      expired: query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)
+      expired_here: query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)
+      not_ready: label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
       # In a text: the nodes with an older version than another one.
       behind: >-
         query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"
@@ -40,13 +44,15 @@ groups:
           summary: >-
             {{ $faults := query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
             {{ $labels.cluster }}: Kubernetes is down
+            {{- if ${expired} }}, server.crt has expired. Renew it on each node{{ else }}
             {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster) }}, it cannot use its datastore
             {{- else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster) }}, its datastore has a quorum{{ end -}}
-            . Read the log of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}
+            . Read the log of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}{{ end }}
           over: >-
             {{ $labels.cluster }}: Kubernetes down alert cleared
           action: >-
-            On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`,
+            {{ if ${expired} }}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{ else -}}
+            On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`,
             `remove-node` or `reset`.
           description: >-
             No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
@@ -72,15 +78,42 @@ groups:
           summary: >-
             {{ $labels.cluster }}: Kubernetes
             {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}${fault}{{ end }}{{ else }}is not ready{{ end }}
-            on {{ $labels.node }}. Read the log of kubelite there, upgrade no other node
+            on {{ $labels.node }}{{ if ${expired_here} }}, server.crt has expired. Renew it{{ else }}. Read the log of kubelite there, upgrade no other node{{ end }}
           over: >-
             {{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared
           action: >-
-            On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it:
-            `sudo snap revert microk8s`.
+            On {{ $labels.node }}: {{ if ${expired_here} }}`sudo microk8s refresh-certs -e server.crt`{{ else -}}
+            `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{ end }}.
           description: >-
             The API server on this node is not ready, although the host is up. Another node still has one.
           runbook_url: /runbooks/ApiServerDown
+
+      - alert: NodeNotReady
+        # Later than ExporterDown, which explains it, and before the alerts of kube-prometheus-stack, which it explains.
+        for: 12m
+        expr: |-
+          ${not_ready}
+          # These have other alerts.
+          unless on (cluster, node) quorum_kubernetes_node_mismatch
+          unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        while: ${not_ready}
+        identity: [cluster, node]
+        healthy: quorum_kubernetes_node_ready
+        removed: ${node_removed}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.cluster }}: Node {{ $labels.node }} is not ready, its pods do not run. Check kubelite and containerd there
+          over: >-
+            {{ $labels.cluster }}: {{ $labels.node }}, Node not ready alert cleared
+          action: >-
+            See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}:
+            `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.
+          description: >-
+            Kubernetes starts its pods on other nodes, except those with a volume on this one.
+          runbook_url: /runbooks/NodeNotReady
 
       - alert: UpgradeUnfinished
         for: 24h

@@ -52,6 +52,7 @@ groups:
       cause: >-
         {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address
         {{- else if eq . "log_gap" }}has a gap in its log
+        {{- else if eq . "files_damaged" }}has damaged files
         {{- else if eq . "disk_full" }}has a full disk
         {{- else if eq . "certificate_expired" }}has an expired cluster.crt
         {{- else if eq . "low_memory" }}has too little memory
@@ -222,8 +223,9 @@ groups:
           over: >-
             {{ $labels.cluster }}: lost HA alert cleared
           action: >-
-            {{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
-            A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there.
+            {{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
+            A start does not repair {{ (first .).Labels.node }}:
+            {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}.
             {{- else }}Bring back the node that is named: {{ if ${etcd} }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run
             `gjallarhorn-exporter safe-to-stop NODE`.
           description: >-
@@ -361,7 +363,8 @@ groups:
             {{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared
           action: >-
             On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one:
-            {{ if ${etcd} }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ $labels.node }} --force`{{ end }}.
+            {{ if ${etcd} }}`etcdctl member remove ID`{{ else }}`microk8s remove-node
+            {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ else }}{{ $labels.node }}{{ end }} --force`{{ end }}.
           description: >-
             A member without a vote is not responding. It cannot take the place of a voter that fails.
           runbook_url: /runbooks/GhostMember
@@ -428,6 +431,9 @@ groups:
             "node", "$1", "instance", "([^:]+).*"
           )
           ${without_spares}
+          # The log of a member that is down falls behind too.
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        while: ${last} and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
         identity: [job, instance, cluster]
         healthy: |-
           (quorum_store_writable and on (job, instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
@@ -467,7 +473,7 @@ groups:
           # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
           unless on (cluster) (
             max by (cluster) (quorum_api_server_ready ${without_separate}) == 0
-            and on (cluster) quorum_api_server_fault{reason="down"}
+            and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
             and on (cluster) max by (cluster) (quorum_margin ${without_separate}) >= 0
             unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
           )

@@ -167,7 +167,7 @@ groups:
       # For a Pi 5 with an NVMe or USB disk: with a supply of less than 5 A it limits all USB ports together to 600 mA.
       - alert: PiPsuWeak
         for: 1h
-        expr: rpi_psu_max_current_amperes < 5
+        expr: rpi_psu_max_current_amperes < 5 unless on (job, instance) rpi_usb_max_current_enabled == 1
         identity: [job, instance]
         healthy: rpi_psu_max_current_amperes
         labels:

@@ -15,12 +15,14 @@ enum Source {
     Host,
     /// The guid of the disk in the commands of the annotation `action`.
     Guid,
+    /// The member that `microk8s remove-node` has in that annotation.
+    Member,
     /// The label `data` of a dataset.
     Dataset,
     /// The part of `NAMESPACE/NAME` in the label `data` of a claim.
     Claim(usize),
 }
-use Source::{Claim, Dataset, Guid, Host, Label, Namespace};
+use Source::{Claim, Dataset, Guid, Host, Label, Member, Namespace};
 
 const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed";
 const UNCOVERED: &str = "BackupMissing BackupDataDropped";
@@ -51,8 +53,8 @@ const VALUES: [(&str, &str, Source); 26] = [
     ("KubeNodeDown", "node NAME", Label("instance")),
     ("KubeNodeDown", "drain NODE", Label("instance")),
     ("SourceStale", "ROLE", Label("role")),
-    ("NodeListMismatch RoleTableDiffers", "NODE", Label("node")),
-    ("GhostMember", "remove-node NODE", Label("node")),
+    ("NodeListMismatch NodeNotReady RoleTableDiffers", "NODE", Label("node")),
+    ("GhostMember", "remove-node ADDRESS", Member),
     ("PartialPartition", "-vz PEER", Label("node")),
     ("StoreGap StoreCorrupt NodeNotConform NodeMemoryCgroupOff", "safe-to-stop NODE", Host),
 ];
@@ -81,6 +83,7 @@ impl<'a> Values<'a> {
             Namespace => label("exported_namespace").or(label("namespace")),
             Host => label("instance").map(crate::names::without_port),
             Guid => self.guid(label("pool")?),
+            Member => self.action.split_once("`microk8s remove-node ")?.1.split(' ').next(),
             Dataset => data("dataset"),
             Claim(part) => data("claim")?.split_once('/').map(|(namespace, name)| [namespace, name][part]),
         }
