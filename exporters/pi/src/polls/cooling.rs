@@ -15,10 +15,11 @@ use crate::parse::{ParseError, board, sysfs};
 use crate::role::{FAN, Pi};
 use crate::source::machine::{Machine, optional, value};
 
-/// The drivers of fans: of the Raspberry Pi 5 and of PoE HATs, of a fan on a GPIO pin, and of older PoE HATs.
-const FANS: [&str; 3] = ["pwmfan", "gpio_fan", "rpipoefan"];
+/// The drivers of fans: of the Raspberry Pi 5 and of PoE HATs, of a fan on a GPIO pin, of older PoE HATs, and of the IO board of
+/// the Compute Module 4.
+const FANS: [&str; 4] = ["pwmfan", "gpio_fan", "rpipoefan", "emc2305"];
 /// The types of cooling devices that are fans.
-const COOLERS: [&str; 4] = ["pwm-fan", "gpio-fan", "pwm-gpio-fan", "rpi-poe-fan"];
+const COOLERS: [&str; 5] = ["pwm-fan", "gpio-fan", "pwm-gpio-fan", "rpi-poe-fan", "emc2305_fan"];
 /// The maximum number of trip points, more than any zone has.
 const MAX_TRIPS: u8 = 16;
 /// The PWM value of a fan at full speed.
@@ -100,7 +101,9 @@ fn coolers(machine: &Machine, summary: &mut ReadSummary) -> Option<Vec<Cooler>> 
 
 /// A unique name: the second device of the same name is `name_2`.
 fn numbered<'a>(name: &str, others: impl Iterator<Item = &'a str>) -> String {
-    let same = others.filter(|other| other.trim_end_matches(|c: char| c == '_' || c.is_ascii_digit()) == name).count();
+    let is_number = |rest: &str| rest.strip_prefix('_').is_some_and(|number| number.parse::<usize>().is_ok());
+    let same =
+        others.filter_map(|other| other.strip_prefix(name)).filter(|rest| rest.is_empty() || is_number(rest)).count();
     if same == 0 { name.to_owned() } else { format!("{name}_{}", same + 1) }
 }
 
@@ -153,5 +156,6 @@ mod tests {
         assert_eq!(numbered("pwmfan", [].into_iter()), "pwmfan");
         assert_eq!(numbered("pwmfan", ["pwmfan", "gpio_fan"].into_iter()), "pwmfan_2");
         assert_eq!(numbered("pwmfan", ["pwmfan", "pwmfan_2"].into_iter()), "pwmfan_3");
+        assert_eq!(numbered("emc2305", ["emc2305"].into_iter()), "emc2305_2");
     }
 }

@@ -70,3 +70,18 @@ fn missing_folders_are_an_error_in_every_round() {
         assert!(fan.contains("Absent") && sensors.contains("Absent") && sensors.contains("list"), "{fan} {sensors}");
     }
 }
+
+/// The names are those of `drivers/hwmon/emc2305.c`.
+#[test]
+fn the_fan_on_the_io_board_of_a_compute_module_is_seen_to_stall() {
+    let stage = Stage::fixture("pi5");
+    for (file, content) in [("name", "emc2305"), ("fan1_input", "0"), ("pwm1", "255")] {
+        stage.machine.write(&format!("{FAN_CHIP}/{file}"), content);
+    }
+    for step in 0..8 {
+        stage.machine.write("sys/class/thermal/thermal_zone0/temp", &format!("{}", 78_000 + 1000 * step));
+        stage.round(FAN, at(step * 15)).unwrap();
+    }
+    let page = stage.page(at(106));
+    assert!(page.contains("rpi_fan_stalled{fan=\"emc2305\"} 1"), "{page}");
+}
