@@ -1,10 +1,11 @@
-//! Binary files of a dqlite node: its metadata, and the header of a snapshot.
+//! Binary files of a dqlite node: its metadata, and a snapshot.
 
 #![no_main]
 
-use gjallarhorn_role_quorum::parse::raft::{METADATA_BYTES, metadata, snapshot};
+use gjallarhorn_role_quorum::parse::raft::{METADATA_BYTES, integrity, metadata, snapshot};
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    let _ = (integrity::snapshot(bytes), integrity::snapshot_meta(bytes));
     if let Ok(Some(metadata)) = metadata(bytes) {
         assert_eq!(bytes.len(), METADATA_BYTES);
         assert_ne!(metadata.version, 0);

@@ -2,6 +2,7 @@
 
 #![no_main]
 
+use gjallarhorn_role_quorum::parse::raft::integrity;
 use gjallarhorn_role_quorum::parse::raft::segment::walk;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
@@ -9,6 +10,7 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let Ok(first) = walk(&mut { begun }, None);
     let Ok(further) = walk(&mut whole, Some(first));
     let Ok(at_once) = walk(&mut whole, None);
+    let _ = integrity::segment(bytes, Some(at_once.entries));
     assert_eq!(
         (further.entries, further.term),
         (at_once.entries, at_once.term),

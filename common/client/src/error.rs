@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use rustls::CertificateError::{Expired, ExpiredContext};
+
 /// The step in which a request failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
@@ -76,15 +78,22 @@ pub struct Error {
     /// The status of a response whose body could not be received.
     pub status: Option<u16>,
     detail: String,
+    has_expired: bool,
 }
 
 impl Error {
     pub(crate) fn new(kind: ErrorKind, stage: Stage, detail: impl Into<String>) -> Error {
-        Error { kind, stage, host: String::new(), status: None, detail: detail.into() }
+        Error { kind, stage, host: String::new(), status: None, detail: detail.into(), has_expired: false }
     }
 
     pub(crate) fn unusable(detail: impl Into<String>) -> Error {
         Error::new(ErrorKind::Unusable, Stage::Prepare, detail)
+    }
+
+    /// A TLS handshake that rustls has ended.
+    pub(crate) fn tls(error: &rustls::Error, detail: String) -> Error {
+        let has_expired = matches!(error, rustls::Error::InvalidCertificate(Expired | ExpiredContext { .. }));
+        Error { has_expired, ..Error::new(ErrorKind::Tls, Stage::Handshake, detail) }
     }
 
     pub(crate) fn at(self, host: String) -> Error {
@@ -104,6 +113,12 @@ impl Error {
     #[must_use]
     pub fn delivery(&self) -> Delivery {
         if self.stage == Stage::Exchange { Delivery::Ambiguous } else { Delivery::NotSent }
+    }
+
+    /// Whether the handshake failed because the peer's certificate has expired.
+    #[must_use]
+    pub fn is_certificate_expired(&self) -> bool {
+        self.has_expired
     }
 
     /// The status of the response, if one had begun.

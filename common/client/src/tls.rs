@@ -70,7 +70,7 @@ impl Tls {
 
 fn broken(error: &io::Error) -> Error {
     match error.get_ref().and_then(|inner| inner.downcast_ref()) {
-        Some(error) => Error::new(ErrorKind::Tls, Stage::Handshake, trust::explain(error)),
+        Some(error) => Error::tls(error, trust::explain(error)),
         None => Error::new(ErrorKind::Reset, Stage::Handshake, innermost(error)),
     }
 }

@@ -54,10 +54,10 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
     let is_etcd = assessment.input.is_etcd();
     let _ = writeln!(out, "Cluster {cluster}{}{own}.", if is_etcd { " with etcd" } else { "" });
     let why = match status.ha_reason {
-        HaReason::NoQuorum if !assessment.input.down_causes.is_empty() => {
+        HaReason::NoQuorum if !assessment.down_causes.is_empty() => {
             "Not enough voters for a quorum, nothing can be written"
         }
-        HaReason::VoterOffline if !assessment.input.down_causes.is_empty() => {
+        HaReason::VoterOffline if !assessment.down_causes.is_empty() => {
             "A voter is not responding. Do not restart any other node"
         }
         HaReason::TooFewMembers if !status.workers.is_empty() => {
@@ -67,7 +67,7 @@ fn summary(assessment: &Assessment, cluster: &str, now: Timestamp, out: &mut Str
     };
     let why = etcd::ha_reason(assessment).filter(|_| is_etcd).unwrap_or_else(|| why.to_owned());
     let _ = writeln!(out, "Survives one more failure: {}. {}.", yes_no(status.ha()), why);
-    for (address, cause) in &assessment.input.down_causes {
+    for (address, cause) in &assessment.down_causes {
         let _ = writeln!(out, "Not responding: {}.", cause.describe(assessment.input.names.name_of(address)));
     }
     if !status.workers.is_empty() {
@@ -254,7 +254,7 @@ fn disk(assessment: &Assessment, address: &str, out: &mut String) {
 /// A spare that never answers may have been added without ever running.
 fn silent_spare(role: Role, assessment: &Assessment, address: &str, out: &mut String) {
     let is_silent = assessment.input.peer(address).is_some_and(|peer| !peer.is_up());
-    if role == Role::Spare && is_silent && !assessment.input.down_causes.contains_key(address) {
+    if role == Role::Spare && is_silent && !assessment.down_causes.contains_key(address) {
         out.push_str("      a spare that is not responding: start it, or remove it if it no longer exists\n");
     }
 }

@@ -11,7 +11,7 @@
 use gjallarhorn_metrics::families;
 
 use crate::labels::{
-    ApiFault, Authority, BACKENDS, CERTIFICATES, DownCause, Duty, HaReason, IDENTITY_CHECKS, Mismatch, PHASES,
+    API_FAULTS, Authority, BACKENDS, CERTIFICATES, DOWN_CAUSES, Duty, HaReason, IDENTITY_CHECKS, Mismatch, PHASES,
     RESOURCES, ROLES, SERVICES, SegmentState,
 };
 use crate::parse::etcd::Alarm;
@@ -58,7 +58,7 @@ families! {
     /// The member that this exporter runs on. No sample if the node is not in the member list.
     pub OWN_MEMBER_INFO = gauge "quorum_own_member_info" None [cluster, backend: BACKENDS, node, role: ROLES];
     /// Why a member does not answer, if the exporter on its host finds a cause.
-    pub MEMBER_DOWN_CAUSE = gauge "quorum_member_down_cause" None [cluster, backend: BACKENDS, node, cause: DownCause::WORDS];
+    pub MEMBER_DOWN_CAUSE = gauge "quorum_member_down_cause" None [cluster, backend: BACKENDS, node, cause: &DOWN_CAUSES];
     /// The nodes that joined as workers, as far as this exporter knows them. They have no datastore.
     pub WORKER_INFO = gauge "quorum_worker_info" None [cluster, backend: BACKENDS, node];
     /// Whose member list these metrics are based on.
@@ -158,7 +158,7 @@ families! {
     /// 1 if the API server of Kubernetes on the node is ready; no sample if it cannot be asked.
     pub API_SERVER_READY = gauge "quorum_api_server_ready" None [cluster, backend: BACKENDS, node];
     /// Why the API server on the node is not ready.
-    pub API_SERVER_FAULT = gauge "quorum_api_server_fault" None [cluster, backend: BACKENDS, node, reason: ApiFault::WORDS];
+    pub API_SERVER_FAULT = gauge "quorum_api_server_fault" None [cluster, backend: BACKENDS, node, reason: &API_FAULTS];
     /// The members and the Nodes of Kubernetes: what each does, and the version of its MicroK8s or else of its kubelet.
     pub KUBERNETES_INFO = gauge "quorum_kubernetes_info" None [cluster, backend: BACKENDS, node, duty: Duty::WORDS, version];
     /// The minor version of Kubernetes on the node: 32 for v1.32.3.

@@ -139,6 +139,21 @@ impl DownCause {
     }
 }
 
+/// The cause of a member whose files dqlite refuses to load.
+pub(crate) const FILES_DAMAGED: &str = "files_damaged";
+/// The values of the label `cause`. [`DownCause`] is exported and exhaustive, so it cannot get another variant.
+pub(crate) const DOWN_CAUSES: [&str; DownCause::WORDS.len() + 1] = followed_by(DownCause::WORDS, FILES_DAMAGED);
+/// The reason of an API server that presents an expired certificate.
+pub(crate) const CERTIFICATE_EXPIRED: &str = "certificate_expired";
+/// The values of the label `reason` of an API server. [`ApiFault`] cannot get another variant either.
+pub(crate) const API_FAULTS: [&str; ApiFault::WORDS.len() + 1] = followed_by(ApiFault::WORDS, CERTIFICATE_EXPIRED);
+
+const fn followed_by<const N: usize>(words: &[&'static str], last: &'static str) -> [&'static str; N] {
+    let mut all = [last; N];
+    all.split_at_mut(words.len()).0.copy_from_slice(words);
+    all
+}
+
 label_values! {
     /// The state of a log segment.
     pub enum SegmentState {

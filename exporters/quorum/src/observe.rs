@@ -73,7 +73,7 @@ fn members(assessment: &Assessment, [cluster, backend]: [&str; 2], out: &mut Sna
         let role = assessment.input.local.kind().role_word(member.role);
         let labels = [cluster, backend, &member.id.to_string(), &member.address, node, role];
         out.push(&f::MEMBER_INFO, labels, 1_u64);
-        if let Some(cause) = assessment.input.down_causes.get(&member.address) {
+        if let Some(cause) = assessment.down_causes.get(&member.address) {
             out.push(&f::MEMBER_DOWN_CAUSE, [cluster, backend, node, cause.word()], 1_u64);
         }
         if assessment.input.local.address.as_ref() == Some(&member.address) {

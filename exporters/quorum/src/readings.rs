@@ -23,6 +23,7 @@ use gjallarhorn_service::{Failure, Timestamp};
 use crate::config::Config;
 use crate::model::history::History;
 use crate::model::input::has_space_for_segment;
+use crate::model::kubernetes::Machine;
 use crate::model::node_names::NodeNames;
 use crate::model::{ClusterStatus, Input, Member, NodeKind, assess};
 use crate::parse::wire::Role;
@@ -34,6 +35,7 @@ use crate::source::raft::Store;
 
 pub(crate) use approved_stops::ApprovedStops;
 use disk_full::{Contact, DiskFull};
+use down_cause::Cause;
 use etcd::EtcdReadings;
 pub(crate) use kubernetes::{KUBERNETES_INTERVAL, KubernetesReadings};
 use log_sync::LogSync;
@@ -77,6 +79,8 @@ pub(crate) struct Readings {
     pub(crate) probe_error: Option<String>,
     /// This node's Raft folder.
     pub(crate) store: Option<Reading<Store>>,
+    /// The file in it that keeps dqlite from starting.
+    pub(crate) damaged_file: Option<String>,
     /// What is known about etcd.
     pub(crate) etcd: EtcdReadings,
     /// MicroK8s' files.
@@ -129,9 +133,18 @@ pub(crate) struct Assessment {
     pub(crate) leader_changes: u64,
     pub(crate) leaderless: Duration,
     pub(crate) leader_since: Option<Timestamp>,
+    /// Why members do not answer, by address.
+    pub(crate) down_causes: BTreeMap<String, Cause>,
+    /// The members whose API server presented an expired certificate.
+    expired: BTreeSet<String>,
 }
 
 impl Assessment {
+    /// Whether the API server of a machine presents an expired certificate.
+    pub(crate) fn has_expired(&self, machine: &Machine) -> bool {
+        machine.api.is_some() && self.expired.contains(machine.member.as_ref().map_or("", |member| &member.address))
+    }
+
     /// Whether this node's dqlite should have an open segment: it runs and receives the log. `true` if that is not
     /// known.
     pub(crate) fn expects_open_segment(&self) -> bool {
@@ -339,6 +352,8 @@ impl Readings {
             leader_changes: self.history.leader_changes(),
             leaderless: self.history.leaderless(),
             leader_since: self.history.leader_since(&status.view),
+            down_causes: self.down_causes(now, config),
+            expired: self.kubernetes.expired.clone(),
             input,
             status,
         }

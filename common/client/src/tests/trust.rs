@@ -74,6 +74,7 @@ async fn wrong_name_expired_and_untrusted_are_refused_before_anything_is_sent() 
         let error = failure(&client, peer.request("https", "localhost")).await;
         assert_eq!((error.kind, error.delivery()), (ErrorKind::Tls, Delivery::NotSent), "{error}");
         assert!(error.to_string().contains(reason), "{error}");
+        assert_eq!(error.is_certificate_expired(), reason.contains("expired"), "{error}");
     }
 }
 

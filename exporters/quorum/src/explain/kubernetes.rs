@@ -13,6 +13,9 @@ pub(super) fn section(assessment: &Assessment, out: &mut String) {
     out.push_str("\nKubernetes\n");
     for machine in &status.machines {
         let _ = writeln!(out, "  {}", row(machine));
+        if assessment.has_expired(machine) {
+            out.push_str("      server.crt has expired: `sudo microk8s refresh-certs -e server.crt` there, which does not stop the datastore\n");
+        }
         for note in notes(machine, &status.machines) {
             let _ = writeln!(out, "      {note}");
         }

@@ -139,7 +139,7 @@ pub struct Input {
     pub etcd: EtcdInput,
     /// Members whose disks cannot be seen now, and that could not write when they were last seen.
     pub last_seen_failing: BTreeSet<String>,
-    /// Why members do not answer, by address, as far as that is known.
+    /// Why members do not answer, by address, as far as that is known. The model does not use it, and the role leaves it empty.
     pub down_causes: BTreeMap<String, DownCause>,
     /// The workers by their names in lower case, each with its address if that is known.
     pub workers: BTreeMap<String, Option<IpAddr>>,

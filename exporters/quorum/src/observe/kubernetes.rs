@@ -4,6 +4,7 @@ use gjallarhorn_metrics::{Snapshot, SnapshotBuilder};
 
 use super::SERIES_LIMIT;
 use crate::families as f;
+use crate::labels::CERTIFICATE_EXPIRED;
 use crate::model::kubernetes::{ApiState, Machine, versions};
 use crate::readings::Assessment;
 
@@ -18,18 +19,24 @@ pub(crate) fn kubernetes(assessment: &Assessment, cluster: &str) -> Snapshot {
         out.push(&f::KUBERNETES_INFO, [cluster, backend, node, machine.duty.word(), &text], 1_u64);
         out.push_some(&f::KUBERNETES_MINOR_VERSION, labels, version.map(|version| u64::from(version.minor)));
         out.push_some(&f::KUBERNETES_VERSION_SUPPORTED, labels, versions::is_supported(machine, machines));
-        api_server(machine, labels, &mut out);
+        api_server(assessment, machine, labels, &mut out);
         node_object(machine, labels, &mut out);
     }
     out.finish()
 }
 
-fn api_server(machine: &Machine, labels @ [cluster, backend, node]: [&str; 3], out: &mut SnapshotBuilder) {
+fn api_server(
+    assessment: &Assessment,
+    machine: &Machine,
+    labels @ [cluster, backend, node]: [&str; 3],
+    out: &mut SnapshotBuilder,
+) {
     match &machine.api {
         Some(ApiState::Ready | ApiState::JustStarted) => out.push(&f::API_SERVER_READY, labels, true),
         Some(ApiState::Faulty(fault)) => {
             out.push(&f::API_SERVER_READY, labels, false);
-            out.push(&f::API_SERVER_FAULT, [cluster, backend, node, fault.word()], 1_u64);
+            let reason = if assessment.has_expired(machine) { CERTIFICATE_EXPIRED } else { fault.word() };
+            out.push(&f::API_SERVER_FAULT, [cluster, backend, node, reason], 1_u64);
         }
         Some(ApiState::Unknown(_)) | None => {}
     }

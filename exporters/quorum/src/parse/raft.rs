@@ -6,7 +6,9 @@
 //!
 //! - [`log`]: the kind of a file by its name, and where the log ends.
 //! - [`segment`]: the entries of one segment. [`snapshot`]: the size of the database in a snapshot.
+//! - [`integrity`]: whether dqlite can load a file.
 
+pub mod integrity;
 pub mod log;
 pub mod segment;
 pub mod snapshot;

@@ -6,14 +6,53 @@ use gjallarhorn_service::Timestamp;
 
 use super::Readings;
 use crate::config::Config;
-use crate::labels::DownCause;
+use crate::labels::{DownCause, FILES_DAMAGED, PeerFailure};
 use crate::model::NodeKind;
 use crate::model::input::has_space_for_segment;
 use crate::parse::files::Lock;
 
+/// Why a member does not answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Cause {
+    /// dqlite refuses to load a file. Only the exporter on that host knows its name.
+    Damaged(Option<String>),
+    Other(DownCause),
+}
+
+impl Cause {
+    fn of_word(word: &str) -> Option<Self> {
+        if word == FILES_DAMAGED { Some(Self::Damaged(None)) } else { DownCause::of_word(word).map(Self::Other) }
+    }
+
+    pub(crate) fn word(&self) -> &'static str {
+        match self {
+            Self::Damaged(_) => FILES_DAMAGED,
+            Self::Other(cause) => cause.word(),
+        }
+    }
+
+    /// The cause and what to do, as part of a sentence.
+    pub(crate) fn describe(&self, node: &str) -> String {
+        match self {
+            Self::Damaged(file) => format!(
+                "the files of {node} are damaged{}; let it leave and join again, but only while the others have a quorum",
+                file.as_ref().map(|file| format!(" ({file})")).unwrap_or_default()
+            ),
+            Self::Other(cause) => cause.describe(node),
+        }
+    }
+}
+
 impl Readings {
+    /// Whether this node's dqlite answered the last probe; `None` if it was not probed.
+    pub(crate) fn own_answer(&self) -> Option<Result<(), PeerFailure>> {
+        let own = self.own_address()?;
+        let result = self.probes.as_ref()?.value.iter().find(|result| result.address == own)?;
+        Some(super::model_input::peer(result).answer.map(drop))
+    }
+
     /// What keeps this node's dqlite from answering; `None` if it answers, or if nothing is known that would.
-    pub(super) fn own_down_cause(&self, now: Timestamp, config: &Config) -> Option<DownCause> {
+    pub(super) fn own_down_cause(&self, now: Timestamp, config: &Config) -> Option<Cause> {
         let files = self.files.as_ref().filter(|reading| reading.is_current(now, config.files_interval.get()));
         let (files, own) = (&files?.value, self.own_address()?);
         let probes = self.probes.as_ref().filter(|reading| reading.is_current(now, config.interval.get()))?;
@@ -24,21 +63,26 @@ impl Readings {
         let free = store.and_then(|store| store.space.as_ref().ok()).map(|space| space.free_for_root);
         let certificate = files.certificates.iter().find(|(file, _)| *file == "cluster.crt");
         let not_after = certificate.and_then(|(_, read)| read.as_ref().ok()).map(|certificate| certificate.not_after);
-        DownCause::ALL.iter().copied().find(|cause| match cause {
+        let cause = DownCause::ALL.iter().copied().find(|cause| match cause {
             DownCause::AddressChanged => files.address_local == Some(false),
             DownCause::LogGap => store.is_some_and(|store| store.gaps > 0),
             DownCause::DiskFull => !has_space_for_segment(free),
             DownCause::CertificateExpired => not_after.is_some_and(|end| end < now.unix.as_secs()),
             DownCause::LowMemory => has_lock(Lock::LowMemory) && files.kind == NodeKind::Dqlite,
             DownCause::Stopped => has_lock(Lock::Stopped),
-        })
+        });
+        match (cause, store.and(self.damaged_file.clone())) {
+            // A start would not help. Every other cause has to be removed before the node can join again.
+            (None | Some(DownCause::Stopped), Some(file)) => Some(Cause::Damaged(Some(file))),
+            (cause, _) => cause.map(Cause::Other),
+        }
     }
 
     /// The causes that this and the other exporters know, by address.
-    pub(super) fn down_causes(&self, now: Timestamp, config: &Config) -> BTreeMap<String, DownCause> {
-        let reported = self.current_reports(now, config).filter_map(|(report, _)| {
-            Some((report.address.clone()?, DownCause::of_word(report.down_cause.as_deref()?)?))
-        });
+    pub(super) fn down_causes(&self, now: Timestamp, config: &Config) -> BTreeMap<String, Cause> {
+        let reported = self
+            .current_reports(now, config)
+            .filter_map(|(report, _)| Some((report.address.clone()?, Cause::of_word(report.down_cause.as_deref()?)?)));
         reported.chain(self.own_address().zip(self.own_down_cause(now, config))).collect()
     }
 }

@@ -1,6 +1,6 @@
 //! What the API servers said last, and what only time shows: an API server that has just started, a worker that is being stopped.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use crate::labels::ApiFault;
 use crate::model::NodeKind;
 use crate::model::kubernetes::{ApiState, Kubernetes};
 use crate::parse::kubernetes::{Node, Version};
-use crate::source::kubernetes::Responses;
+use crate::source::kubernetes::{Answer, Responses};
 
 /// How often the API servers are asked.
 pub(crate) const KUBERNETES_INTERVAL: Duration = Duration::from_secs(15);
@@ -29,6 +29,8 @@ const WORKERS_REMEMBERED: Duration = Duration::from_secs(3600);
 pub(crate) struct KubernetesReadings {
     /// The state of each API server in the last round, by the address of its member.
     servers: Option<Reading<BTreeMap<String, ApiState>>>,
+    /// Those of them that presented an expired certificate.
+    pub(super) expired: BTreeSet<String>,
     /// The last list of Nodes.
     nodes: Option<Reading<Vec<Node>>>,
     /// Why the last round gave no list.
@@ -44,10 +46,16 @@ impl KubernetesReadings {
     pub(crate) fn add(&mut self, now: Timestamp, round: Result<&Responses, &Failure>) {
         let servers = round.map_or(&[][..], |responses| &responses.servers);
         self.restarted.retain(|member, _| servers.iter().any(|(one, _)| one == member));
+        self.expired.clear();
         let mut states = BTreeMap::new();
         for (member, readiness) in servers {
             let state = match readiness {
-                Ok(readiness) => self.state(member, *readiness, now),
+                Ok(Answer::Ready) => self.state(member, Ok(()), now),
+                Ok(Answer::Faulty(fault)) => self.state(member, Err(*fault), now),
+                Ok(Answer::Expired) => {
+                    self.expired.insert(member.clone());
+                    ApiState::Faulty(ApiFault::NotReady)
+                }
                 Err(failure) => ApiState::Unknown(chain(failure)),
             };
             states.insert(member.clone(), state);

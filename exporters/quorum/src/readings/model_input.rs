@@ -34,7 +34,7 @@ impl Readings {
                 .map(|(address, _)| address.clone())
                 .filter(|one| !disks.contains_key(one))
                 .collect(),
-            down_causes: self.down_causes(now, config),
+            down_causes: BTreeMap::new(),
             workers: self.known_workers(now),
             kubernetes: self.kubernetes_input(now, config),
             peers: probes.into_iter().flat_map(|reading| &reading.value).map(peer).collect(),
@@ -190,7 +190,7 @@ fn approved_stop_report((address, age): (&str, Duration)) -> ApprovedStopReport 
     ApprovedStopReport { address: address.to_owned(), age_milliseconds: milliseconds(age) }
 }
 
-fn peer(result: &ProbeResult) -> Peer {
+pub(super) fn peer(result: &ProbeResult) -> Peer {
     let answer = result.outcome.as_ref().map_err(|error| error.kind).map(|peer| PeerAnswer {
         leader: peer.leader.clone(),
         members: peer.members.clone(),

@@ -5,6 +5,7 @@ mod exporters;
 mod kubernetes;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,10 +17,10 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 use super::{DQLITE_POLL, ETCD_POLL, EXPORTERS_POLL, MICROK8S_POLL, RAFT_POLL, SNAPD_POLL, Shared, lock};
 use crate::model::NodeKind;
 use crate::readings::{Reading, Readings};
-use crate::source::dqlite::{DqliteClient, Resolver, Timeouts};
+use crate::source::dqlite::{DqliteClient, PeerFailure, Resolver, Timeouts};
 use crate::source::identity::IdentityFiles;
 use crate::source::node_files::NodeFiles;
-use crate::source::raft::{DataFolder, Store};
+use crate::source::raft::{DamageSearch, DataFolder, Store};
 use crate::source::snapd;
 use etcd::EtcdPoll;
 use exporters::ExportersPoll;
@@ -204,11 +205,12 @@ fn timeouts(deadline: Duration) -> Timeouts {
 struct RaftPoll {
     shared: Arc<Shared>,
     folder: Option<DataFolder>,
+    damage: DamageSearch,
 }
 
 impl RaftPoll {
     fn new(shared: &Arc<Shared>) -> RaftPoll {
-        RaftPoll { shared: Arc::clone(shared), folder: None }
+        RaftPoll { shared: Arc::clone(shared), folder: None, damage: DamageSearch::default() }
     }
 
     fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
@@ -235,7 +237,23 @@ impl RaftPoll {
         self.shared.update(now, |readings| readings.store = store.map(|value| Reading { taken: now, value }));
         self.shared.save_state();
         self.shared.on_demand.finished(RAFT_POLL, now, true);
+        self.look_for_damage(&path);
         outcome
+    }
+
+    /// Whole files are read only while dqlite does not run: they do not change then, and it does not need the disk.
+    fn look_for_damage(&mut self, folder: &Path) {
+        let answer = lock(&self.shared.readings).own_answer();
+        let found = match answer {
+            Some(Err(PeerFailure::Refused)) => self.damage.go_on(folder),
+            // A dqlite that ends at each start has its port open for a moment.
+            Some(Err(_)) => return,
+            Some(Ok(())) | None => {
+                self.damage = DamageSearch::default();
+                None
+            }
+        };
+        lock(&self.shared.readings).damaged_file = found;
     }
 
     /// Each part of the folder is an item of the source, with its own failure.

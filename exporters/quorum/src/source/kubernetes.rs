@@ -34,8 +34,17 @@ pub(crate) struct Target {
     pub(crate) timeout: Duration,
 }
 
-/// Whether an API server is ready. The outer error: it could not be asked, so that is unknown.
-pub(crate) type Readiness = Result<Result<(), ApiFault>, Failure>;
+/// What a request shows of an API server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Answer {
+    Ready,
+    Faulty(ApiFault),
+    /// It presents an expired `server.crt`, which every kubelet and kubectl refuses too.
+    Expired,
+}
+
+/// Whether an API server is ready. The error: it could not be asked, so that is unknown.
+pub(crate) type Readiness = Result<Answer, Failure>;
 
 /// What the API servers said.
 #[derive(Debug)]
@@ -61,7 +70,10 @@ pub(crate) fn ask(certs: &Path, targets: Vec<Target>) -> Result<Responses, Failu
         let (mut responses, mut attempts) = (Responses { servers: Vec::new(), nodes: None }, 0);
         while let Some(finished) = requests.join_next().await {
             let Ok((readiness, target)) = finished else { continue };
-            if matches!(readiness, Ok(Ok(()))) && !matches!(responses.nodes, Some(Ok(_))) && attempts < LIST_ATTEMPTS {
+            if matches!(readiness, Ok(Answer::Ready))
+                && !matches!(responses.nodes, Some(Ok(_)))
+                && attempts < LIST_ATTEMPTS
+            {
                 attempts += 1;
                 responses.nodes = Some(Box::pin(nodes(&client, &target)).await);
             }
@@ -89,15 +101,16 @@ fn client(certs: &Path) -> Result<Client, Failure> {
 async fn readiness(client: &Client, target: &Target) -> Readiness {
     let failed = |kind| Failure::new(kind, "ask", format!("the API server at {}", target.url));
     match get(client, target, "/readyz").await {
-        None => Ok(Err(ApiFault::Timeout)),
+        None => Ok(Answer::Faulty(ApiFault::Timeout)),
         Some(Ok(response)) => match response.status {
-            200 => Ok(Ok(())),
-            500.. => Ok(Err(kubernetes::unready(&response.body))),
+            200 => Ok(Answer::Ready),
+            500.. => Ok(Answer::Faulty(kubernetes::unready(&response.body))),
             status => Err(refused(status, failed)),
         },
+        Some(Err(error)) if error.is_certificate_expired() => Ok(Answer::Expired),
         Some(Err(error)) => match error.kind {
-            ErrorKind::Connect | ErrorKind::Reset => Ok(Err(ApiFault::Down)),
-            ErrorKind::Timeout => Ok(Err(ApiFault::Timeout)),
+            ErrorKind::Connect | ErrorKind::Reset => Ok(Answer::Faulty(ApiFault::Down)),
+            ErrorKind::Timeout => Ok(Answer::Faulty(ApiFault::Timeout)),
             _ => Err(failed(failure_kind(&error)).because(error)),
         },
     }

@@ -4,6 +4,7 @@
 //! never locked. They change while they are read (an open segment becomes a closed one, old ones are deleted), so the folder is
 //! read again if its list of files changed meanwhile.
 
+mod damage;
 mod file;
 
 #[cfg(test)]
@@ -21,6 +22,7 @@ use super::with_hint;
 use crate::parse::raft::log::{Listing, Snapshot};
 use crate::parse::raft::segment::{self, Walk};
 use crate::parse::raft::{self, Metadata, snapshot};
+pub(crate) use damage::DamageSearch;
 use file::{FileId, FileNames, Segment};
 
 /// How often the folder is read while it changes. dqlite changes it every few seconds at most.

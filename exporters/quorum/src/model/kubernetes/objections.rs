@@ -4,6 +4,7 @@
 
 use super::{ApiState, Kubernetes, Machine};
 use crate::labels::{ApiFault, Duty};
+use crate::model::node_names::host;
 use crate::model::{ClusterStatus, Input, Peer, SafeToStop, StopAdvice};
 
 /// A node that has been down for longer is not the one that was stopped last, in seconds.
@@ -114,7 +115,12 @@ fn of_node(machine: &Machine, kubernetes: &Kubernetes) -> Option<(SafeToStop, St
 
 /// What ends the wait for a machine that is down.
 fn until_back(machine: &Machine) -> String {
-    let node = machine.node.as_ref().map_or(&machine.name, |node| &node.name);
+    let node: &str = match (&machine.node, &machine.member) {
+        (Some(node), _) => &node.name,
+        // Without a Node, MicroK8s finds a member only by its address.
+        (None, Some(member)) => host(&member.address),
+        (None, None) => &machine.name,
+    };
     format!(
         "; wait until it is back or has been down for a day, or if it is gone for good run `microk8s remove-node {node} --force`"
     )

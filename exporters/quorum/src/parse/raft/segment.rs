@@ -71,7 +71,7 @@ const PREAMBLE: usize = 16;
 /// Bytes of an entry's term, type and size.
 const ENTRY: usize = 16;
 /// The most entries of one batch, by dqlite's own limit for a segment of 8 MiB.
-const ENTRIES_LIMIT: u64 = 8 * 1024 * 1024 / 32;
+pub(super) const ENTRIES_LIMIT: u64 = 8 * 1024 * 1024 / 32;
 /// The most batches of one walk. A segment of ordinary writes has about two thousand.
 const BATCHES_LIMIT: usize = 20_000;
 /// Bytes that are read at once: enough for the header of an ordinary batch.
@@ -171,7 +171,7 @@ fn number(bytes: &[u8]) -> u64 {
 
 /// dqlite's checksum (`src/raft/byte.c`): the polynomial of CRC-32, most significant bit first, starting at 0 and not
 /// inverted.
-fn checksum(start: u32, bytes: &[u8]) -> u32 {
+pub(super) fn checksum(start: u32, bytes: &[u8]) -> u32 {
     bytes.iter().fold(start, |sum, byte| {
         let mut sum = sum ^ (u32::from(*byte) << 24);
         for _ in 0..8 {

@@ -13,7 +13,7 @@ use super::FORMAT;
 pub const HEAD_BYTES: usize = 14;
 
 /// The first bytes of an LZ4 frame.
-const LZ4_MAGIC: [u8; 4] = [0x04, 0x22, 0x4d, 0x18];
+pub(super) const LZ4_MAGIC: [u8; 4] = [0x04, 0x22, 0x4d, 0x18];
 /// The bits of the frame's flags that hold its version, which is 1.
 const LZ4_VERSION: u8 = 0b1100_0000;
 /// Set in the flags if the size of the content follows.

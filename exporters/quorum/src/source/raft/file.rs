@@ -54,8 +54,12 @@ pub(super) fn total_size(folder: &Path, names: &FileNames) -> Option<u64> {
 
 /// The path of a snapshot's data.
 pub(super) fn snapshot_path(folder: &Path, snapshot: Snapshot) -> PathBuf {
-    let Snapshot { term, index, timestamp } = snapshot;
-    folder.join(format!("snapshot-{term}-{index}-{timestamp}"))
+    folder.join(snapshot_name(snapshot))
+}
+
+/// The name of that file.
+pub(super) fn snapshot_name(Snapshot { term, index, timestamp }: Snapshot) -> String {
+    format!("snapshot-{term}-{index}-{timestamp}")
 }
 
 /// When a file was last written, since 1970 UTC.

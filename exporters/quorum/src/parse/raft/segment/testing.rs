@@ -11,9 +11,10 @@ fn batch(entries: &[(u64, u32)]) -> Vec<u8> {
         head.extend(size.to_le_bytes());
     }
     let mut bytes = checksum(0, &head).to_le_bytes().to_vec();
-    bytes.extend([0xaa; 4]);
+    let data = vec![0xdd; entries.iter().map(|(_, size)| *size as usize).sum()];
+    bytes.extend(checksum(0, &data).to_le_bytes());
     bytes.extend(head);
-    bytes.resize(bytes.len() + entries.iter().map(|(_, size)| *size as usize).sum::<usize>(), 0xdd);
+    bytes.extend(data);
     bytes
 }
 
