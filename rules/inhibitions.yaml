@@ -3,6 +3,9 @@
 # alertmanager.yml. rules/tests/inhibitions.txt is their test.
 #
 # An alert explains others on the same host and, where both have one, about the same pool.
+#
+# Only the router knows `__node__` and `__start__` (docs/muting.md). In Alertmanager a rule with `__node__` does nothing, and `__start__`
+# is always equal.
 inhibit_rules:
   # A pool that is missing, unavailable or suspended explains everything else about it.
   - source_matchers: [alertname="ZfsPoolMissing"]
@@ -97,7 +100,7 @@ inhibit_rules:
     equal: [cluster]
   # The kubelet is in the same process as the API server.
   - source_matchers: [alertname="ApiServerDown"]
-    target_matchers: [alertname="KubeNodeDown"]
+    target_matchers: [alertname=~"KubeNodeDown|NodeNotReady"]
     equal: [instance]
   - source_matchers: [alertname="VersionSkewUnsupported"]
     target_matchers: [alertname="UpgradeUnfinished"]
@@ -264,10 +267,10 @@ inhibit_rules:
     equal: [instance]
   # A host that is down. It does not explain AppDown: an app that did not start on another node is news, and a node may be down for weeks.
   - source_matchers: [alertname="ExporterDown"]
-    target_matchers: [alertname=~"KubeNodeDown|ScrapeFailing"]
+    target_matchers: [alertname=~"KubeNodeDown|NodeNotReady|ScrapeFailing"]
     equal: [instance]
   - source_matchers: [alertname="KubeNodeDown"]
-    target_matchers: [alertname="ScrapeFailing"]
+    target_matchers: [alertname=~"NodeNotReady|ScrapeFailing"]
     equal: [instance]
   - source_matchers: [alertname="AppDown"]
     target_matchers: [alertname="AppUpdateFailed"]
@@ -275,4 +278,78 @@ inhibit_rules:
   # What needs the internet.
   - source_matchers: [alertname=~"GatewayDown|InternetDown|DnsDown"]
     target_matchers: [alertname=~"CertificateNotRenewed|ClusterDnsFailing|FluxStuck|ArgoAppStuck|HostClockNotSynced"]
+    equal: [cluster]
+  # One sick node is one message, whoever reports it. Alerts that are not of this project are those of kube-prometheus-stack.
+  - source_matchers: [alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ExporterDown", __node__!=""]
+    target_matchers: [alertname=~"NodeNotReady|KubeNode(Down|NotReady|Unreachable)|ScrapeFailing"]
+    equal: [__node__]
+  - source_matchers: [alertname=~"ApiServerDown|NodeNotReady|KubeNodeDown", __node__!=""]
+    target_matchers: [alertname=~"KubeNode(NotReady|Unreachable)"]
+    equal: [__node__]
+  - source_matchers:
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
+      - __node__!=""
+    target_matchers:
+      - alertname=~"KubeNodeReadinessFlapping|Kubelet(PlegDurationHigh|PodStartUpLatencyHigh)"
+    equal: [__node__]
+  - source_matchers: [alertname=~"QuorumNoTolerance|VoterDown|GhostMember", __node__!=""]
+    target_matchers: [alertname="SourceStale", role="quorum"]
+    equal: [__node__]
+  - source_matchers: [alertname=~"QuorumNoTolerance|VoterDown", __node__!=""]
+    target_matchers: [alertname=~"ExporterDown|ApiServerDown"]
+    equal: [__node__]
+  # The other way round, too. Of two alerts that explain each other, the first keeps its message.
+  - source_matchers: [alertname="ExporterDown", severity="critical", __node__!=""]
+    target_matchers: [alertname=~"QuorumNoTolerance|VoterDown"]
+    equal: [__node__]
+  - source_matchers: [alertname="KubeNodeNotReady", __node__!=""]
+    target_matchers: [alertname=~"NodeNotReady|KubeNodeDown|KubeNodeUnreachable"]
+    equal: [__node__]
+  - source_matchers: [alertname=~"ApiServerDown|NodeNotReady", __node__!=""]
+    target_matchers: [alertname="KubeNodeDown"]
+    equal: [__node__]
+  # These name no node, and fire for as long as any is down.
+  - source_matchers:
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
+      - __node__!=""
+    target_matchers: [alertname=~"KubeDaemonSet(RolloutStuck|MisScheduled|NotScheduled)|Kube(API|let)InstanceUnreachable"]
+    equal: []
+  - source_matchers:
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
+      - __node__!=""
+    target_matchers:
+      - alertname="TargetDown"
+      - job=~"apiserver|kubelet|kube-(proxy|scheduler|controller-manager)|.*(node|gjallarhorn)-exporter"
+    equal: []
+  - source_matchers: [alertname="ExporterDown"]
+    target_matchers: [alertname="TargetDown"]
+    equal: [job]
+  # These may be about its pods. One that begins much later has another cause.
+  - source_matchers:
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
+      - __node__!=""
+    target_matchers:
+      - alertname=~"Kube(PodNotReady|(Deployment|StatefulSet)ReplicasMismatch|DeploymentRolloutStuck|PdbNotEnoughHealthyPods|AggregatedAPI.*|ClientErrors|(CPU|Memory)Overcommit)"
+    equal: [__start__]
+  - source_matchers:
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
+      - __node__!=""
+    target_matchers: [alertname="TargetDown", namespace!=""]
+    equal: [__start__]
+  # A target that is named by its address may be on that node.
+  - source_matchers:
+      - alertname=~"QuorumNoTolerance|VoterDown|GhostMember|ApiServerDown|NodeNotReady|KubeNode(Down|NotReady|Unreachable)"
+      - __node__!=""
+    target_matchers: [alertname="ScrapeFailing", 'instance=~"[0-9.]+:[0-9]+"']
+    equal: [__start__]
+  # What needs the API of Kubernetes.
+  - source_matchers: [alertname=~"KubernetesDown|QuorumLost|StoreFrozen"]
+    target_matchers:
+      - alertname=~"Kube(API.*|AggregatedAPI.*|ClientErrors|letDown|SchedulerDown|ControllerManagerDown|StateMetrics(List|Watch)Errors)|Prometheus(Operator.*Errors|KubernetesListWatchFailures)"
+    equal: [__start__]
+  - source_matchers: [alertname=~"KubernetesDown|QuorumLost|StoreFrozen"]
+    target_matchers: [alertname=~"TargetDown|ScrapeFailing", job=~"apiserver|kube.*|.*(node|gjallarhorn)-exporter"]
+    equal: [__start__]
+  - source_matchers: [alertname="KubernetesDown"]
+    target_matchers: [alertname="CertExpiring", file="server.crt"]
     equal: [cluster]

@@ -17,8 +17,13 @@ const WAIT: Duration = Duration::from_secs(10);
 const CRITICAL_WAIT: Duration = Duration::from_secs(3);
 /// How long an alert may outlast the one that inhibited it: Alertmanager reports an end within its `group_interval` of a minute.
 const END_WAIT: Duration = Duration::from_secs(90);
-/// An alert that no webhook has mentioned for this long inhibits no others: it may have ended while it was silenced, which
-/// Alertmanager does not report. It repeats a firing alert every four hours.
+/// The same after the fault of a node or a cluster. Pods need minutes to start, and rules look back for up to ten.
+const CLUSTER_END_WAIT: Duration = Duration::from_secs(10 * 60);
+/// The alerts that can fire before the one about their node, and for how many minutes after their start they wait for it.
+const EARLY: [(&str, u64); 4] =
+    [("KubeAggregatedAPIDown", 7), ("KubeDaemonSetNotScheduled", 4), ("TargetDown", 4), ("KubeNodeDown", 3)];
+/// An alert that no webhook has mentioned for this long may have ended while it was silenced, which Alertmanager does not report. It
+/// repeats a firing alert every four hours.
 const MAX_SILENCE: Duration = Duration::from_secs(5 * 3600);
 /// A critical alert that begins so much later than its cause is news: nobody reads the old message again.
 const LATER: Duration = Duration::from_secs(15 * 60);
@@ -26,7 +31,16 @@ const LATER: Duration = Duration::from_secs(15 * 60);
 const MAX_TRIED: usize = 16;
 
 /// By which alert others of one group are inhibited.
-type Sources = BTreeMap<AlertKey, Option<AlertRef>>;
+type Sources = BTreeMap<AlertKey, Verdict>;
+
+/// By which alert one is inhibited, or else what decides how long it waits.
+struct Verdict {
+    source: Option<AlertRef>,
+    /// The fault of a node or a cluster can explain it.
+    may_follow_cluster: bool,
+    /// One did so until now.
+    followed_cluster: bool,
+}
 
 impl State {
     /// Finds the alerts that the rules concern, after a restart or a change of the policy.
@@ -112,7 +126,7 @@ impl State {
     fn inhibit(&mut self, context: &mut Context<'_>, alerts: BTreeSet<AlertRef>, mut changed_lists: BTreeSet<GroupId>) {
         let mut sources: BTreeMap<GroupId, Sources> = BTreeMap::new();
         for alert in alerts {
-            let source = self.find_source(&alert, context.at);
+            let source = self.find_source(context, &alert);
             let lists_before = self.inhibitions.listed_in(&alert).cloned();
             if self.inhibitions.link(&alert, source.as_ref()) {
                 let own = self.inhibitions.is_source(&alert).then(|| alert.group.clone());
@@ -120,10 +134,14 @@ impl State {
                 let others = lists.into_iter().flatten().filter(|list| *list != alert.group);
                 changed_lists.extend(others.chain(own));
             }
-            sources.entry(alert.group).or_default().insert(alert.key, source);
+            let followed_cluster = source.is_none() && self.inhibitions.take_followed_cluster(&alert);
+            let verdict =
+                Verdict { source, may_follow_cluster: self.inhibitions.may_follow_cluster(&alert), followed_cluster };
+            sources.entry(alert.group).or_default().insert(alert.key, verdict);
         }
         let policy = context.policy;
-        let texts = self.texts(sources.values().flat_map(BTreeMap::values).flatten());
+        let texts =
+            self.texts(sources.values().flat_map(BTreeMap::values).filter_map(|verdict| verdict.source.as_ref()));
         for (id, sources) in sources {
             self.update_group(policy, &id, |group| group.set_inhibited(context, &id, &sources, &texts));
         }
@@ -137,16 +155,13 @@ impl State {
     }
 
     /// The alert that inhibits another one. Every target that would get the one must get the other.
-    fn find_source(&self, alert: &AlertRef, at: Timestamp) -> Option<AlertRef> {
+    fn find_source(&self, context: &Context<'_>, alert: &AlertRef) -> Option<AlertRef> {
+        let at = context.at;
         let targets = |alert: &AlertRef| self.groups.get(&alert.group).map(|group| &group.delivery_states);
         let wanted = targets(alert)?;
         let is_sent_to_all = |source: &&AlertRef| {
             source.group == alert.group
                 || targets(source).is_some_and(|targets| wanted.keys().all(|target| targets.contains_key(target)))
-        };
-        let is_reported = |source: &&AlertRef| {
-            let is_recent = |group: &Group| at.since(group.last_webhook_at) < MAX_SILENCE || group.is_about_partner();
-            self.groups.get(&source.group).is_some_and(is_recent) || self.inhibitions.is_in_doubt_under(alert, source)
         };
         let held_until =
             |alert: &AlertRef| self.groups.get(&alert.group)?.maintenance_until.filter(|until| *until > at);
@@ -161,10 +176,31 @@ impl State {
         self.inhibitions
             .sources(alert)
             .take(MAX_TRIED)
-            .filter(is_reported)
+            .filter(|source| {
+                self.still_explains(context, source, alert) && !self.inhibitions.comes_before(alert, source)
+            })
             .filter(|source| !would_hide(source) && !would_delay(source))
             .find(is_sent_to_all)
             .cloned()
+    }
+
+    /// Whether `source` is known to fire still. Webhooks say nothing about one that is silenced.
+    fn still_explains(&self, context: &Context<'_>, source: &AlertRef, alert: &AlertRef) -> bool {
+        let Some(group) = self.groups.get(&source.group) else { return false };
+        let is_recent = context.at.since(group.last_webhook_at) < MAX_SILENCE || group.is_about_partner();
+        if !self.inhibitions.is_absent(source) && (is_recent || self.inhibitions.is_in_doubt_under(alert, source)) {
+            return true;
+        }
+        if self.inhibitions.is_critical_and_new_to(alert, source) {
+            return false;
+        }
+        // Alertmanager's API or the Watchdog alert would tell of its end.
+        let is_watched = |source: &TrackedAlert| {
+            source.was_listed
+                || (source.evidence_id().is_some() && self.heartbeats(context, &group.source).show_rules())
+        };
+        group.suppression.is_some_and(|suppression| suppression.lasts(context.at))
+            || group.firing().find(|firing| firing.key == source.key).is_some_and(is_watched)
     }
 
     /// The text of each of these alerts, for the ledger.
@@ -190,9 +226,9 @@ impl Group {
         let (at, sent_to_all, next_revision) = (context.at, self.revision_sent_to_all(), self.revision + 1);
         let mut decisions: BTreeMap<Option<&AlertRef>, Vec<AlertKey>> = BTreeMap::new();
         for alert in self.alerts.iter_mut().filter(|alert| alert.firing) {
-            let Some(source) = sources.get(&alert.key) else { continue };
-            if alert.set_inhibited(source.as_ref(), at, sent_to_all, next_revision) {
-                decisions.entry(source.as_ref()).or_default().push(alert.key.clone());
+            let Some(verdict) = sources.get(&alert.key) else { continue };
+            if alert.set_inhibited(verdict, at, sent_to_all, next_revision) {
+                decisions.entry(verdict.source.as_ref()).or_default().push(alert.key.clone());
             }
         }
         if self.firing().any(|alert| alert.fired_revision == next_revision) {
@@ -211,13 +247,8 @@ impl Group {
 impl TrackedAlert {
     /// Records by which alert this one is inhibited. Returns whether that is a decision for the ledger. One that is no longer inhibited,
     /// and was not sent to every target before, counts as firing from `next_revision` on.
-    fn set_inhibited(
-        &mut self,
-        source: Option<&AlertRef>,
-        at: Timestamp,
-        sent_to_all: u64,
-        next_revision: u64,
-    ) -> bool {
+    fn set_inhibited(&mut self, verdict: &Verdict, at: Timestamp, sent_to_all: u64, next_revision: u64) -> bool {
+        let source = verdict.source.as_ref();
         let announced = match self.inhibition {
             Inhibition::By { announced, .. } => Some(announced),
             _ => None,
@@ -227,16 +258,25 @@ impl TrackedAlert {
                 let announced = announced.unwrap_or(self.fired_revision <= sent_to_all);
                 Inhibition::By { source: Box::new(source.clone()), announced }
             }
+            (None, Some(_)) if verdict.followed_cluster => Inhibition::Over(at.after(CLUSTER_END_WAIT)),
             (None, Some(_)) => Inhibition::Over(at.after(END_WAIT)),
-            (None, None) if self.changed_at == at => {
-                let wait = if self.severity == Severity::Critical { CRITICAL_WAIT } else { WAIT };
-                Inhibition::Possible(at.after(wait))
-            }
+            (None, None) if self.changed_at == at => Inhibition::Possible(self.waits_until(verdict, at)),
             (None, None) => return false,
         };
         if source.is_none() && announced == Some(false) {
             self.fired_revision = next_revision;
         }
         source.is_some() != announced.is_some()
+    }
+
+    /// Until when a new alert waits for one that explains it.
+    fn waits_until(&self, verdict: &Verdict, at: Timestamp) -> Timestamp {
+        match EARLY.iter().find(|(name, _)| self.labels.get("alertname") == Some(name)) {
+            _ if self.severity == Severity::Critical => at.after(CRITICAL_WAIT),
+            Some((_, minutes)) if verdict.may_follow_cluster => {
+                self.key.starts_at.min(at).after(Duration::from_secs(60 * minutes)).max(at.after(WAIT))
+            }
+            _ => at.after(WAIT),
+        }
     }
 }

@@ -1,9 +1,12 @@
 //! Holds the messages about a host while a person works on it, and says so.
 
+use std::time::Duration;
+
 use super::Context;
 use crate::decision::DecisionKind;
-use crate::describe;
+use crate::describe::nodes;
 use crate::names::GroupId;
+use crate::policy::{Policy, Severity};
 use crate::state::{Group, State, TrackedAlert};
 use crate::text::day_and_time;
 use crate::time::Timestamp;
@@ -12,6 +15,8 @@ use crate::time::Timestamp;
 const MAX_HOSTS: usize = 256;
 /// No planned work explains this alert.
 const NEVER_HELD: &str = "QuorumLost";
+/// How long an alert is held that names no node, such as a DaemonSet that lacks a pod. If a node stays down, its own alert takes over.
+const UNNAMED_HOLD: Duration = Duration::from_secs(30 * 60);
 
 impl State {
     /// Begins, changes or ends the maintenance of a host.
@@ -31,7 +36,7 @@ impl State {
         };
         context.log.record(DecisionKind::Maintenance, reason).alerts([]);
         let changed = self.groups.iter().filter(|(_, group)| group.open).filter_map(|(id, group)| {
-            let until = self.maintenance_until(group, at);
+            let until = self.maintenance_until(group, context.policy, at);
             (until != group.maintenance_until).then(|| (id.clone(), until))
         });
         let changed: Vec<(GroupId, Option<Timestamp>)> = changed.collect();
@@ -53,24 +58,29 @@ impl State {
     }
 
     /// Until when a person works on all hosts that a group is about. If that no longer holds, until now.
-    pub(super) fn maintenance_until(&self, group: &Group, at: Timestamp) -> Option<Timestamp> {
+    pub(super) fn maintenance_until(&self, group: &Group, policy: &Policy, at: Timestamp) -> Option<Timestamp> {
         let of_host = |host: String| {
             let named = self.maintenance.iter().filter(|(name, until)| **until > at && is_same(name, &host));
             named.map(|(_, until)| *until).max()
         };
-        let of_alert = |alert: &TrackedAlert| hosts(alert).into_iter().map(of_host).min().flatten();
+        let of_alert = |alert: &TrackedAlert| match nodes::of(alert).into_iter().map(of_host).min().flatten() {
+            _ if alert.labels.get("alertname") == Some(NEVER_HELD) => None,
+            None if follows_any_node(alert, policy) => {
+                let last = self.maintenance.values().max()?;
+                Some(alert.changed_at.after(UNNAMED_HOLD).min(*last)).filter(|until| *until > at)
+            }
+            until => until,
+        };
         let until = if self.maintenance.is_empty() { None } else { group.firing().map(of_alert).min().flatten() };
         until.or(group.maintenance_until.map(|until| until.min(at)))
     }
 }
 
-/// The hosts whose absence explains an alert: those in its annotation `nodes`, or else its own.
-fn hosts(alert: &TrackedAlert) -> Vec<String> {
-    match alert.annotations.get("nodes") {
-        _ if alert.labels.get("alertname") == Some(NEVER_HELD) => Vec::new(),
-        Some(nodes) => nodes.split_whitespace().map(str::to_owned).collect(),
-        None => Vec::from_iter(describe::host(&alert.labels)),
-    }
+/// Whether an alert is not critical, and any node that is down explains it.
+fn follows_any_node(alert: &TrackedAlert, policy: &Policy) -> bool {
+    let labels = alert.labels.to_labels();
+    let mut rules = policy.inhibit_rules.iter().filter(|rule| rule.has_node_as_source() && !rule.compares_nodes());
+    alert.severity < Severity::Critical && rules.any(|rule| rule.sides(&labels).target)
 }
 
 /// Whether two names mean the same host: `odin` and `Odin.home.arpa`.

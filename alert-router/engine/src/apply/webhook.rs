@@ -148,7 +148,7 @@ impl State {
         let ended: Vec<AlertKey> = ended.map(|reading| alert_key(&reading.merged)).collect();
         self.record_ends(&group, &ended.iter().collect());
         if group.open {
-            group.maintenance_until = self.maintenance_until(&group, at);
+            group.maintenance_until = self.maintenance_until(&group, context.policy, at);
         }
         if group.firing().any(|alert| alert.severity == Severity::Critical && alert.fired_revision > revision_before) {
             self.retry_stopped_targets(&group, at);

@@ -10,6 +10,7 @@ mod affected_object;
 pub(crate) mod causes;
 mod combined;
 mod ending;
+pub(crate) mod nodes;
 mod reporter;
 mod summary;
 mod thing;

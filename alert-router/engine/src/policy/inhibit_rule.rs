@@ -4,10 +4,18 @@ use super::Matcher;
 use crate::names::hash_number;
 use crate::webhook::Labels;
 
+/// A label that only inhibit rules see: the node that an alert is about, whichever label or annotation names it.
+const NODE: &str = "__node__";
+/// In `equal`: both alerts began at about the same time.
+const START: &str = "__start__";
+
 /// While an alert that the source matchers match fires, the alerts that the target matchers match are not announced by themselves.
 /// Its message lists them.
 ///
 /// As in Alertmanager, an alert that both sides match is not inhibited by another such alert, and so not by itself.
+///
+/// Two names are no labels of the alerts. `__node__` is the node that an alert is about, and `__start__` in `equal` asks that both began
+/// at about the same time.
 #[derive(Clone, Debug, Default)]
 pub struct InhibitRule {
     /// All must match the alert that inhibits.
@@ -39,6 +47,24 @@ impl InhibitRule {
     pub(crate) fn names_source(&self, alertname: &str) -> bool {
         let mut on_name = self.source_matchers.iter().filter(|matcher| matcher.name() == "alertname");
         on_name.any(|matcher| matcher.matches_value(alertname) && !matcher.matches_value("AnyOther"))
+    }
+
+    /// Whether its source is a node that is down, or not ready.
+    pub(crate) fn has_node_as_source(&self) -> bool {
+        self.source_matchers.iter().any(|matcher| matcher.name() == NODE)
+    }
+
+    pub(crate) fn compares_nodes(&self) -> bool {
+        self.equal.iter().any(|name| name == NODE)
+    }
+
+    pub(crate) fn compares_starts(&self) -> bool {
+        self.equal.iter().any(|name| name == START)
+    }
+
+    /// Lets the rules see which node these labels are about.
+    pub(crate) fn name_node(labels: &mut Labels, node: &str) {
+        labels.insert(NODE.to_owned(), node.to_owned());
     }
 
     pub(crate) fn sides(&self, labels: &Labels) -> Sides {

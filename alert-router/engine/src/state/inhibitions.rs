@@ -5,12 +5,19 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use super::rules_by_name::RulesByName;
 use super::{Group, Groups, Inhibition, TrackedAlert};
+use crate::describe::nodes;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{InhibitRule, Severity};
 use crate::webhook::Labels;
+
+/// With `__start__`, how long before and after its cause an alert may begin. Kubernetes moves pods after five minutes, and the rules
+/// about them wait for up to 25 more.
+const BEFORE_CAUSE: Duration = Duration::from_secs(10 * 60);
+const AFTER_CAUSE: Duration = Duration::from_secs(30 * 60);
 
 /// The firing alerts that a rule concerns.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -30,8 +37,12 @@ struct Entry {
     target_in: Vec<Bucket>,
     inhibited_by: Option<AlertRef>,
     inhibits: BTreeSet<AlertRef>,
-    /// The sender's last webhook did not contain it. It may have ended while it was silenced, so it inhibits no others.
+    /// The sender's last webhook did not contain it. It may have ended while it was silenced, which no webhook says.
     absent: bool,
+    /// Its annotation `nodes` when its buckets were found. Unlike a label, that can change.
+    nodes: Option<Box<str>>,
+    /// What inhibits it, or did so until this event, is a fault of a node or a cluster.
+    follows_cluster: bool,
     /// It has no fresh data.
     in_doubt: bool,
     /// It has had none for minutes. It must not hide the alert that says why, nor any other that has data.
@@ -45,9 +56,19 @@ struct Bucket {
     equal_values: u64,
     /// They match the other side, too, and are not inhibited by one another.
     on_both_sides: bool,
+    /// The rule has `__start__`.
+    compares_starts: bool,
+    /// The rule has that or `__node__`.
+    is_about_cluster: bool,
 }
 
 impl Bucket {
+    /// Whether the rule lets one alert inhibit the other, by the times at which they began.
+    fn allows(self, source: &AlertRef, target: &AlertRef) -> bool {
+        let (cause, effect) = (source.key.starts_at, target.key.starts_at);
+        !self.compares_starts || (cause.since(effect) <= BEFORE_CAUSE && effect.since(cause) <= AFTER_CAUSE)
+    }
+
     /// The buckets on the other side of the rule whose alerts inhibit, or are inhibited by, the alerts of this one.
     fn opposite(self) -> impl Iterator<Item = Self> {
         let is_paired = move |other: &bool| !(self.on_both_sides && *other);
@@ -75,7 +96,7 @@ impl Inhibitions {
         inhibitions
     }
 
-    /// Adds the alerts of a group that began to fire after a revision. Returns them.
+    /// Adds the alerts of a group that began to fire after a revision, and those with `nodes` that were removed. Returns them.
     pub(crate) fn add(&mut self, id: &GroupId, group: &Group, rules: &[InhibitRule], revision: u64) -> Vec<AlertRef> {
         let mut added = Vec::new();
         // Nothing inhibits the router's own alerts. That about the partner inhibits others by a rule that names it.
@@ -83,7 +104,12 @@ impl Inhibitions {
         if !group.open || (is_own && !group.is_about_partner()) || rules.is_empty() {
             return added;
         }
-        for alert in group.firing().filter(|alert| alert.fired_revision > revision) {
+        for alert in group.firing() {
+            let has_other_nodes =
+                || alert.annotations.get("nodes").is_some() && !self.alerts.contains_key(&alert_ref(id, alert));
+            if alert.fired_revision <= revision && !has_other_nodes() {
+                continue;
+            }
             let name = alert.labels.get("alertname").unwrap_or_default();
             let mut concerned = self.rules_by_name.find(name, rules);
             concerned.retain(|(_, rule)| !is_own || rule.names_source(name));
@@ -110,14 +136,16 @@ impl Inhibitions {
         self.alerts.insert(alert.clone(), entry);
     }
 
-    /// The alerts of a group that no longer fire.
+    /// The alerts of a group that no longer fire, or are about other nodes now.
     pub(crate) fn ended(&self, id: &GroupId, group: &Group) -> Vec<AlertRef> {
-        let known: Vec<&AlertRef> = self.of_group(id).map(|(alert, _)| alert).collect();
+        let known: Vec<(&AlertRef, &Entry)> = self.of_group(id).collect();
         if known.is_empty() {
             return Vec::new();
         }
-        let firing: BTreeSet<&AlertKey> = group.firing().filter(|_| group.open).map(|alert| &alert.key).collect();
-        known.into_iter().filter(|alert| !firing.contains(&alert.key)).cloned().collect()
+        let firing = group.firing().filter(|_| group.open);
+        let firing: BTreeSet<_> = firing.map(|alert| (&alert.key, alert.annotations.get("nodes"))).collect();
+        let ended = known.into_iter().filter(|(alert, entry)| !firing.contains(&(&alert.key, entry.nodes.as_deref())));
+        ended.map(|(alert, _)| alert.clone()).collect()
     }
 
     /// Removes an alert. Returns those that it inhibited.
@@ -139,7 +167,9 @@ impl Inhibitions {
     /// Sets by which alert another one is inhibited. Returns whether that has changed.
     pub(crate) fn link(&mut self, alert: &AlertRef, source: Option<&AlertRef>) -> bool {
         let source = source.filter(|source| self.alerts.contains_key(source));
+        let follows_cluster = source.map(|source| self.rules(source, alert).any(|rule| rule.is_about_cluster));
         let Some(entry) = self.alerts.get_mut(alert) else { return false };
+        entry.follows_cluster = follows_cluster.unwrap_or(entry.follows_cluster);
         if entry.inhibited_by.as_ref() == source {
             return false;
         }
@@ -174,8 +204,39 @@ impl Inhibitions {
 
     /// Whether a rule lets `source` inhibit `target`.
     fn may_inhibit(&self, source: &AlertRef, target: &AlertRef) -> bool {
-        let (Some(source), Some(target)) = (self.alerts.get(source), self.alerts.get(target)) else { return false };
-        target.target_in.iter().flat_map(|bucket| bucket.opposite()).any(|bucket| source.source_in.contains(&bucket))
+        self.rules(source, target).next().is_some()
+    }
+
+    /// The buckets of the rules that do.
+    fn rules(&self, source: &AlertRef, target: &AlertRef) -> impl Iterator<Item = Bucket> {
+        let of_source = self.alerts.get(source).map_or(&[][..], |entry| &entry.source_in);
+        let buckets = self.alerts.get(target).into_iter().flat_map(|entry| &entry.target_in);
+        buckets
+            .flat_map(|bucket| bucket.opposite())
+            .filter(move |bucket| of_source.contains(bucket) && bucket.allows(source, target))
+    }
+
+    /// Whether an alert began before another one and can inhibit it. Of two that explain each other, the first keeps its message.
+    pub(crate) fn comes_before(&self, alert: &AlertRef, other: &AlertRef) -> bool {
+        let severity = |alert| self.alerts.get(alert).map(|entry| entry.severity);
+        alert.key.starts_at < other.key.starts_at
+            && severity(alert) >= severity(other)
+            && self.may_inhibit(alert, other)
+    }
+
+    /// Whether the fault of a node or a cluster can inhibit this alert.
+    pub(crate) fn may_follow_cluster(&self, alert: &AlertRef) -> bool {
+        self.alerts.get(alert).is_some_and(|entry| entry.target_in.iter().any(|bucket| bucket.is_about_cluster))
+    }
+
+    /// Whether it did until now. That is told once.
+    pub(crate) fn take_followed_cluster(&mut self, alert: &AlertRef) -> bool {
+        self.alerts.get_mut(alert).is_some_and(|entry| std::mem::take(&mut entry.follows_cluster))
+    }
+
+    /// Whether the last webhook of its group lacked an alert.
+    pub(crate) fn is_absent(&self, alert: &AlertRef) -> bool {
+        self.alerts.get(alert).is_some_and(|entry| entry.absent)
     }
 
     /// The alerts that this one can inhibit and that no other does.
@@ -190,15 +251,16 @@ impl Inhibitions {
         let entry = self.alerts.get(target);
         let severity = entry.map_or(Severity::Critical, |entry| entry.severity);
         let buckets = entry.into_iter().flat_map(|entry| &entry.target_in).flat_map(|bucket| bucket.opposite());
-        let sources = buckets.filter_map(|bucket| self.sources.get(&bucket)).flat_map(move |sources| {
-            sources.iter().take_while(move |(Reverse(source), _)| *source >= severity).map(|(_, source)| source)
+        let sources = buckets.flat_map(move |bucket| {
+            let sources = self.sources.get(&bucket).into_iter().flatten();
+            let as_severe = sources.take_while(move |(Reverse(source), _)| *source >= severity);
+            as_severe.map(|(_, source)| source).filter(move |source| bucket.allows(source, target))
         });
         let present = entry.and_then(|entry| entry.inhibited_by.as_ref());
         let in_doubt = entry.is_some_and(|entry| entry.in_doubt);
-        let is_present = move |source: &&AlertRef| {
-            self.alerts.get(source).is_some_and(|entry| !entry.absent && (in_doubt || !entry.unknown))
-        };
-        let sources = present.into_iter().chain(sources).filter(is_present);
+        let is_known =
+            move |source: &&AlertRef| self.alerts.get(source).is_some_and(|entry| in_doubt || !entry.unknown);
+        let sources = present.into_iter().chain(sources).filter(is_known);
         sources.filter(move |source| !self.chain(source).any(|one| one == target))
     }
 
@@ -297,15 +359,33 @@ impl Entry {
         if rules.is_empty() {
             return entry;
         }
-        let labels: Labels = alert.labels.to_labels();
-        for (rule, inhibit_rule) in rules {
-            let sides = inhibit_rule.sides(&labels);
-            let equal_values = inhibit_rule.equal_values(&labels);
-            let bucket = Bucket { rule: *rule, equal_values, on_both_sides: sides.source && sides.target };
-            entry.source_in.extend(sides.source.then_some(bucket));
-            entry.target_in.extend(sides.target.then_some(bucket));
+        entry.nodes = alert.annotations.get("nodes").map(Box::from);
+        let (mut labels, nodes) = (alert.labels.to_labels(), nodes::short_names(alert));
+        for node in nodes.iter().map(String::as_str).chain(nodes.is_empty().then_some("")) {
+            InhibitRule::name_node(&mut labels, node);
+            entry.add_buckets(&labels, rules, nodes.len() > 1);
         }
         entry
+    }
+
+    /// An alert about several nodes explains those about each, but none of them explains it.
+    fn add_buckets(&mut self, labels: &Labels, rules: &[(usize, &InhibitRule)], has_more_nodes: bool) {
+        for (index, rule) in rules {
+            let sides = rule.sides(labels);
+            let bucket = Bucket {
+                rule: *index,
+                equal_values: rule.equal_values(labels),
+                on_both_sides: sides.source && sides.target,
+                compares_starts: rule.compares_starts(),
+                is_about_cluster: rule.compares_starts() || rule.has_node_as_source(),
+            };
+            if sides.source && !self.source_in.contains(&bucket) {
+                self.source_in.push(bucket);
+            }
+            if sides.target && !(self.target_in.contains(&bucket) || (has_more_nodes && rule.compares_nodes())) {
+                self.target_in.push(bucket);
+            }
+        }
     }
 }
 

@@ -259,3 +259,52 @@ fn acknowledging_a_cause_does_not_announce_what_its_message_lists() {
     alerts.iter().for_each(|alert| fire(world.wait(HOUR).configure(), alert));
     assert_eq!(world.wait(5 * MINUTE).deliver_all(&mail()), []);
 }
+
+#[test]
+fn a_silenced_cause_keeps_its_warnings_for_the_whole_week() {
+    let mut world = World::new(rules(&[("Pool", "Disk|Files")]));
+    let disk = alert("Disk", "warning", "odin");
+    fire(&mut world, &alert("Pool", "critical", "odin"));
+    fire(&mut world, &disk);
+    let group = world.wait(5).deliver_next(&mail()).groups[0].group.clone();
+    let until = world.now.after(std::time::Duration::from_secs(168 * HOUR));
+    world.apply(&Event::Suppressed { group, suppression: Some(gjallarhorn_engine::Suppression::Silenced(until)) });
+    for repeat in 1..42 {
+        fire(world.wait(4 * HOUR), &disk);
+        assert_eq!(world.wait(90).deliver_all(&mail()), [], "repeat {repeat}");
+    }
+    fire(&mut world, &alert("Files", "critical", "odin"));
+    assert_eq!(world.wait(5).deliver_all(&mail()), [Kind::Firing]);
+}
+
+#[test]
+fn a_cause_that_the_api_lists_keeps_its_warnings_while_webhooks_lack_it() {
+    let mut world = World::new(rules(&[("Pool", "Disk")]));
+    let (pool, other) = (alert("Pool", "critical", "odin"), alert("Pool", "critical", "pi-1"));
+    let alerts =
+        vec![gjallarhorn_engine::AlertKey { fingerprint: pool.fingerprint.clone(), starts_at: pool.starts_at }];
+    world.receive(hook("pools", &[pool, other.clone()]));
+    fire(&mut world, &alert("Disk", "warning", "odin"));
+    world.wait(3).deliver_all(&mail());
+    world.apply(&Event::Listed { source: "am".to_owned(), alerts: alerts.clone() });
+    world.wait(MINUTE).receive(hook("pools", &[other]));
+    assert_eq!(world.wait(HOUR).deliver_all(&mail()), []);
+    world.apply(&Event::Gone { source: "am".to_owned(), alerts });
+    assert_eq!(world.wait(90).deliver_all(&mail()), [Kind::Firing]);
+}
+
+#[test]
+fn an_alert_explains_the_nodes_that_it_names_now() {
+    let by_node = InhibitRule { equal: vec!["__node__".into()], ..rule("Voters", "Node") };
+    let mut world = World::new(Policy { inhibit_rules: vec![by_node], ..policy() });
+    let voters = |nodes| Alert { annotations: labels(&[("nodes", nodes)]), ..alert("Voters", "critical", "") };
+    fire(&mut world, &voters("pi-2"));
+    fire(&mut world, &alert("Node", "warning", "pi-2"));
+    fire(&mut world, &alert("Node", "warning", "pi-3:9100"));
+    fire(world.wait(1), &voters("pi-2 pi-3"));
+    assert_eq!(world.wait(MINUTE).deliver_all(&mail()), [Kind::Firing]);
+    fire(&mut world, &voters("pi-3"));
+    let message = world.wait(90).deliver_next(&mail());
+    assert!(world.line(&message).contains("pi-2: Node"), "{}", world.line(&message));
+    assert_eq!(world.deliver_all(&mail()), []);
+}

@@ -1,0 +1,26 @@
+//! The nodes that an alert is about, for a maintenance and for inhibit rules.
+
+use std::net::IpAddr;
+
+use super::host;
+use crate::state::TrackedAlert;
+
+/// More nodes than an alert of a small cluster names.
+const MAX_NODES: usize = 16;
+
+/// The hosts whose absence explains an alert: those in its annotation `nodes`, or else its own.
+pub(crate) fn of(alert: &TrackedAlert) -> Vec<String> {
+    match alert.annotations.get("nodes") {
+        Some(nodes) => nodes.split_whitespace().map(str::to_owned).collect(),
+        None => Vec::from_iter(host(&alert.labels)),
+    }
+}
+
+/// The same in a form on which all reporters agree: `Odin.home.arpa` is `odin`.
+pub(crate) fn short_names(alert: &TrackedAlert) -> Vec<String> {
+    let short = |name: &String| match name.split_once('.') {
+        Some((first, _)) if name.parse::<IpAddr>().is_err() => first.to_ascii_lowercase(),
+        _ => name.to_ascii_lowercase(),
+    };
+    of(alert).iter().take(MAX_NODES).map(short).collect()
+}
