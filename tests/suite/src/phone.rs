@@ -93,6 +93,13 @@ impl Phone {
         self.engine.apply(self.at(self.now), &event);
     }
 
+    /// A person silences the alerts of this name in Alertmanager, which then sends no webhook about them. The router is not told.
+    pub fn silence(&mut self, alertname: &str, seconds: u64) {
+        for (_, group) in self.groups.iter_mut().filter(|([name, ..], _)| name == alertname) {
+            group.flush_at = self.now + seconds;
+        }
+    }
+
     /// Prometheus has evaluated its rules.
     ///
     /// # Errors

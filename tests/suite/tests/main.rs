@@ -39,6 +39,7 @@ mod rings;
 mod schemas;
 mod secrets;
 mod setup;
+mod sick_node;
 mod silenced;
 mod storm;
 mod tls;

@@ -115,6 +115,22 @@ impl Kubernetes {
         self.ports.remove(&number);
     }
 
+    /// Gives the API server a certificate that ends in so many days, or has ended. It reads the file again by itself.
+    ///
+    /// # Errors
+    /// When openssl fails.
+    pub fn renew_certificate(&self, days: i32) -> Result<()> {
+        let script = format!(
+            "end=$(date -ud '{days} days' +%y%m%d%H%M%SZ); : >issued
+             printf '%s\\n' '[ca]' database=issued serial=serial policy=any copy_extensions=copy '[any]' CN=supplied >ca.conf
+             openssl req -new -key certificates/apiserver.key -subj /CN=127.0.0.1 -addext subjectAltName=DNS:kubernetes,IP:127.0.0.1 >request
+             openssl ca -batch -notext -config ca.conf -name ca -cert ca.crt -keyfile ca.key -md sha256 -rand_serial -outdir . \
+               -startdate 200101000000Z -enddate $end -in request | cat - ca.crt >renewed
+             mv renewed certificates/apiserver.crt"
+        );
+        bash(self.server.folder(), &script)
+    }
+
     /// Runs shell commands as the administrator, and returns their output.
     ///
     /// # Errors

@@ -120,6 +120,16 @@ impl Cluster {
         self.start_writes()
     }
 
+    /// Does to the last member what `microk8s leave` and `join` do: it is removed, loses its files, and joins. It must not be running.
+    ///
+    /// # Errors
+    /// Those of [`Cluster::remove`] and [`Cluster::join`].
+    pub fn join_again(&mut self, number: u8) -> Result<()> {
+        self.remove(number)?;
+        layout::mark_worker(self.node(number)?.root())?;
+        self.join(number)
+    }
+
     /// All nodes, sorted by number.
     #[must_use]
     pub fn nodes(&self) -> &[Node] {

@@ -90,7 +90,8 @@ impl Node {
     }
 
     /// The path of its data folder outside its namespaces.
-    pub(super) fn data_folder(&self) -> PathBuf {
+    #[must_use]
+    pub fn data_folder(&self) -> PathBuf {
         self.namespaces.outside_path(&layout::backend(&self.root))
     }
 

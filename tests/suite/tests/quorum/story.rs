@@ -6,6 +6,7 @@
 
 mod home;
 mod recording;
+mod sick;
 mod upgrade;
 
 use anyhow::{Result, ensure};
@@ -51,8 +52,13 @@ fn each_fault_is_one_message_and_a_good_upgrade_is_none() -> Result<()> {
         }
         Ok(home.recording)
     })?;
+    judge(&STEPS, &recording)
+}
+
+/// Checks that each step has its one message and an end, or nothing.
+fn judge(steps: &[(&str, Option<&str>)], recording: &Recording) -> Result<()> {
     let mut wrong = Vec::new();
-    for ((name, expected), messages) in STEPS.into_iter().zip(recording.messages()?) {
+    for (&(name, expected), messages) in steps.iter().zip(recording.messages()?) {
         println!("\n{name}");
         for message in &messages {
             println!(
