@@ -56,7 +56,7 @@ exec 9>"$dir/.lock"
 flock 9
 if [ ! -x "$dir/dqnode" ] || [ "$(recipe)" != "$(cat "$dir/recipe" 2>/dev/null)" ]; then
   work=$(mktemp -d "$dir/.work.XXXXXX")
-  trap 'rm -rf "$work"' EXIT
+  trap 'rm -rf --one-file-system "$work"' EXIT
   if [ "$suite" = trixie ]; then in_trixie; else on_host; fi >&2
   mv "$dir/new" "$dir/dqnode"
   recipe >"$dir/recipe"
