@@ -1522,7 +1522,7 @@ alerts:
           "alert_state", "removed", "", ""
         )
       annotations:
-        summary: '{{ $labels.cluster }}: member {{ $labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}} is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}. See the runbook {{- else }}has not responded for <<for_words>>. Start it, or remove it if it no longer exists{{ end }}'
+        summary: '{{ $labels.cluster }}: member {{ $labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}} is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "files_damaged" }}has damaged files {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}. See the runbook {{- else }}has not responded for <<for_words>>. Start it, or remove it if it no longer exists{{ end }}'
   HaNotEnabled:
     set: essential
     file: quorum
@@ -2129,6 +2129,45 @@ alerts:
     rules:
     - severity: warning
       wait: 900
+  NodeNotReady:
+    set: essential
+    file: microk8s
+    host_label: node
+    rules:
+    - severity: warning
+      wait: 720
+      observed: |-
+        label_replace(label_join(
+          label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
+          # These have other alerts.
+          unless on (cluster, node) quorum_kubernetes_node_mismatch
+          unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+          # Once the alert fires, this keeps it firing.
+          or on (cluster, node) (
+            label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
+          )
+          and on (cluster, node) (
+            gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+            and last_over_time(gjallarhorn:alert:lasted{alertname="NodeNotReady",severity="warning"}[1d]) >= <<for_seconds>>
+            or gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"} and <<fired>>
+          ),
+          "alert_id", "/", "cluster", "node"
+        ), "alert_state", "fault", "", "")
+        # Without the fault, an alert ends only if data shows health.
+        or on (alert_id) label_replace(
+          gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+          and on (cluster, node) (
+            quorum_kubernetes_node_ready
+          ),
+          "alert_state", "healthy", "", ""
+        )
+        or on (alert_id) label_replace(
+          gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+          and on (cluster) (quorum_kubernetes_node_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+          unless on (cluster, node) (quorum_kubernetes_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}),
+          "alert_state", "removed", "", ""
+        )
   NodeRoleLabelWrong:
     set: essential
     file: microk8s
@@ -3609,7 +3648,7 @@ alerts:
           # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
           unless on (cluster) (
             max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-            and on (cluster) quorum_api_server_fault{reason="down"}
+            and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
             and on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) >= 0
             unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
           )
@@ -3867,7 +3906,18 @@ alerts:
             "node", "$1", "instance", "([^:]+).*"
           )
           unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-          unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1,
+          unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
+          # The log of a member that is down falls behind too.
+          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+          # Once the alert fires, this keeps it firing.
+          or on (job, instance, cluster) (
+            last_over_time(gjallarhorn:alert:value{alertname="VoterLagging",severity="warning"}[1d]) and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+          )
+          and on (job, instance, cluster) (
+            gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
+            and last_over_time(gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"}[1d]) >= <<for_seconds>>
+            or gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"} and <<fired>>
+          ),
           "alert_id", "/", "job", "instance", "cluster"
         ), "alert_state", "fault", "", "")
         # Without the fault, an alert ends only if data shows health.

@@ -99,6 +99,42 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
+        label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
+        # These have other alerts.
+        unless on (cluster, node) quorum_kubernetes_node_mismatch
+        unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
+        unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        # Once the alert fires, this keeps it firing.
+        or on (cluster, node) (
+          label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
+        )
+        and on (cluster, node) (
+          gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+          and last_over_time(gjallarhorn:alert:lasted{alertname="NodeNotReady",severity="warning"}[1d]) >= 720
+        ),
+        "alert_id", "/", "cluster", "node"
+      ), "alert_state", "fault", "", "")
+      # Without the fault, an alert ends only if data shows health.
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+        and on (cluster, node) (
+          quorum_kubernetes_node_ready
+        ),
+        "alert_state", "healthy", "", ""
+      )
+      or on (alert_id) label_replace(
+        gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+        and on (cluster) (quorum_kubernetes_node_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+        unless on (cluster, node) (quorum_kubernetes_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}),
+        "alert_state", "removed", "", ""
+      )
+    labels:
+      alert_group: gjallarhorn-microk8s
+      alertname: NodeNotReady
+      severity: warning
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_join(
         max by (cluster) (
           max by (job, instance, cluster) (quorum_kubernetes_minor_version)
           - min by (job, instance, cluster) (quorum_kubernetes_minor_version)
@@ -276,7 +312,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: 'On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`.'
+      action: '{{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{ else -}} On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{ end }}. Do not run `microk8s leave`, `remove-node` or `reset`.'
       description: No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="KubernetesDown",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="KubernetesDown",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="KubernetesDown",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} KubernetesDown/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -284,7 +320,7 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ $labels.cluster }}: Kubernetes down alert cleared'
       runbook_url: /runbooks/KubernetesDown
-      summary: '{{ $faults := query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: Kubernetes is down {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster) }}, it cannot use its datastore {{- else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster) }}, its datastore has a quorum{{ end -}} . Read the log of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}'
+      summary: '{{ $faults := query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: Kubernetes is down {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster) }}, server.crt has expired. Renew it on each node{{ else }} {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster) }}, it cannot use its datastore {{- else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster) }}, its datastore has a quorum{{ end -}} . Read the log of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}{{ end }}'
   - alert: ApiServerDown
     expr: |-
       gjallarhorn:alert:value{alertname="ApiServerDown",severity="warning"}
@@ -294,7 +330,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`.'
+      action: 'On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}`sudo microk8s refresh-certs -e server.crt`{{ else -}} `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{ end }}.'
       description: The API server on this node is not ready, although the host is up. Another node still has one.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="ApiServerDown",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="ApiServerDown",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} ApiServerDown/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -302,7 +338,25 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ $labels.cluster }}: {{ $labels.node }}, API server alert cleared'
       runbook_url: /runbooks/ApiServerDown
-      summary: '{{ $labels.cluster }}: Kubernetes {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}{{ with .Labels.reason }}{{ if eq . "down" }}does not run {{- else if eq . "timeout" }}does not respond {{- else if eq . "no_datastore" }}cannot use its datastore{{ else }}is not ready{{ end }}{{ end }}{{ end }}{{ else }}is not ready{{ end }} on {{ $labels.node }}. Read the log of kubelite there, upgrade no other node'
+      summary: '{{ $labels.cluster }}: Kubernetes {{ with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason" }}{{ with first . }}{{ with .Labels.reason }}{{ if eq . "down" }}does not run {{- else if eq . "timeout" }}does not respond {{- else if eq . "no_datastore" }}cannot use its datastore{{ else }}is not ready{{ end }}{{ end }}{{ end }}{{ else }}is not ready{{ end }} on {{ $labels.node }}{{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node) }}, server.crt has expired. Renew it{{ else }}. Read the log of kubelite there, upgrade no other node{{ end }}'
+  - alert: NodeNotReady
+    expr: |-
+      gjallarhorn:alert:value{alertname="NodeNotReady",severity="warning"}
+      and gjallarhorn:alert:lasted{alertname="NodeNotReady",severity="warning"} >= 720
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`. On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
+      description: Kubernetes starts its pods on other nodes, except those with a volume on this one.
+      evidence: |-
+        {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="NodeNotReady",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="NodeNotReady",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} NodeNotReady/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+        {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]))` }}
+        interval {{ printf "%.0f" .Value }}{{ end }}
+      over: '{{ $labels.cluster }}: {{ $labels.node }}, Node not ready alert cleared'
+      runbook_url: /runbooks/NodeNotReady
+      summary: '{{ $labels.cluster }}: Node {{ $labels.node }} is not ready, its pods do not run. Check kubelite and containerd there'
   - alert: UpgradeUnfinished
     expr: |-
       gjallarhorn:alert:value{alertname="UpgradeUnfinished",severity="warning"}

@@ -371,7 +371,17 @@ groups:
           "node", "$1", "instance", "([^:]+).*"
         )
         unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-        unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1,
+        unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
+        # The log of a member that is down falls behind too.
+        unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        # Once the alert fires, this keeps it firing.
+        or on (job, instance, cluster) (
+          last_over_time(gjallarhorn:alert:value{alertname="VoterLagging",severity="warning"}[1d]) and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        )
+        and on (job, instance, cluster) (
+          gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
+          and last_over_time(gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"}[1d]) >= 300
+        ),
         "alert_id", "/", "job", "instance", "cluster"
       ), "alert_state", "fault", "", "")
       # Without the fault, an alert ends only if data shows health.
@@ -429,7 +439,7 @@ groups:
         # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
         unless on (cluster) (
           max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-          and on (cluster) quorum_api_server_fault{reason="down"}
+          and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
           and on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) >= 0
           unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
         )
@@ -611,7 +621,7 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ $labels.cluster }}: lost quorum alert cleared'
       runbook_url: /runbooks/QuorumLost
-      summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} {{ $causes := query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if lt $value 0.0 }} no quorum{{ else }} no leader{{ end -}} , nothing can be changed {{- range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} ({{ .Value }} of {{- range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }} {{- with $behind }}. Restart MicroK8s on {{ (first .).Labels.node }} {{- else }}{{ with $causes }}{{ with first . }}. {{ .Labels.node }} {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}'
+      summary: '{{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} {{ $causes := query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: {{- if lt $value 0.0 }} no quorum{{ else }} no leader{{ end -}} , nothing can be changed {{- range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} ({{ .Value }} of {{- range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster) }} {{ .Value }} voters{{ end }}){{ end }} {{- with $behind }}. Restart MicroK8s on {{ (first .).Labels.node }} {{- else }}{{ with $causes }}{{ with first . }}. {{ .Labels.node }} {{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "files_damaged" }}has damaged files {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}'
   - alert: EtcdAlarm
     expr: |-
       gjallarhorn:alert:value{alertname="EtcdAlarm",severity="critical"}
@@ -639,7 +649,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else }}Bring back the node that is named: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.'
+      action: '{{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first .).Labels.node }}: {{ if eq (first .).Labels.cause "files_damaged" }}let it leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter explain quorum` there{{ end }}. {{- else }}Bring back the node that is named: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.'
       description: 'Just enough voters are left for a quorum.{{ if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} `microk8s status` still says "high-availability: yes".{{ end }}'
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="QuorumNoTolerance",severity="critical",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="QuorumNoTolerance",severity="critical",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} QuorumNoTolerance/critical/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -648,7 +658,7 @@ groups:
       nodes: '{{ range $i, $voter := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node" }}{{ if $i }} {{ end }}{{ $voter.Labels.node }}{{ end }}'
       over: '{{ $labels.cluster }}: lost HA alert cleared'
       runbook_url: /runbooks/QuorumNoTolerance
-      summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}} {{ $full := query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster) | sortByLabel "instance" -}} {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: one more failure stops the cluster {{- if $down }} ({{ (first $down).Labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node) }}{{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}{{ else }}is down{{ end }}) {{- else if $full }} ({{ stripPort (first $full).Labels.instance }} cannot write){{ end -}} . {{ if and $behind (not $down) }}Restart MicroK8s on {{ (first $behind).Labels.node }}, no other node{{ else }}Do not restart any node{{ end }}'
+      summary: '{{ $down := query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}} {{ $full := query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster) | sortByLabel "instance" -}} {{ $behind := query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: one more failure stops the cluster {{- if $down }} ({{ (first $down).Labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node) }}{{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "files_damaged" }}has damaged files {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}{{ else }}is down{{ end }}) {{- else if $full }} ({{ stripPort (first $full).Labels.instance }} cannot write){{ end -}} . {{ if and $behind (not $down) }}Restart MicroK8s on {{ (first $behind).Labels.node }}, no other node{{ else }}Do not restart any node{{ end }}'
   - alert: HaNotEnabled
     expr: |-
       gjallarhorn:alert:value{alertname="HaNotEnabled",severity="warning"}
@@ -714,7 +724,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ $labels.node }} --force`{{ end }}.'
+      action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node) }}{{ stripPort (first .).Labels.address }}{{ else }}{{ $labels.node }}{{ end }} --force`{{ end }}.'
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
       evidence: |-
         {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="GhostMember",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="GhostMember",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="GhostMember",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} GhostMember/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
@@ -722,7 +732,7 @@ groups:
         interval {{ printf "%.0f" .Value }}{{ end }}
       over: '{{ $labels.cluster }}: member {{ $labels.node }}, not responding alert cleared'
       runbook_url: /runbooks/GhostMember
-      summary: '{{ $labels.cluster }}: member {{ $labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}} is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}. See the runbook {{- else }}has not responded for 12 min. Start it, or remove it if it no longer exists{{ end }}'
+      summary: '{{ $labels.cluster }}: member {{ $labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}} is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "files_damaged" }}has damaged files {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}. See the runbook {{- else }}has not responded for 12 min. Start it, or remove it if it no longer exists{{ end }}'
   - alert: CertExpiring
     expr: |-
       gjallarhorn:alert:value{alertname="CertExpiring",severity="warning"}

@@ -179,7 +179,7 @@ groups:
   - record: gjallarhorn:alert:observed
     expr: |-
       label_replace(label_join(
-        rpi_psu_max_current_amperes < 5,
+        rpi_psu_max_current_amperes < 5 unless on (job, instance) rpi_usb_max_current_enabled == 1,
         "alert_id", "/", "job", "instance"
       ), "alert_state", "fault", "", "")
       # Without the fault, an alert ends only if data shows health.

@@ -2939,6 +2939,42 @@ spec:
         record: gjallarhorn:alert:observed
       - expr: |-
           label_replace(label_join(
+            label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
+            # These have other alerts.
+            unless on (cluster, node) quorum_kubernetes_node_mismatch
+            unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
+            unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+            # Once the alert fires, this keeps it firing.
+            or on (cluster, node) (
+              label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
+            )
+            and on (cluster, node) (
+              gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="NodeNotReady",severity="warning"}[1d]) >= 720
+            ),
+            "alert_id", "/", "cluster", "node"
+          ), "alert_state", "fault", "", "")
+          # Without the fault, an alert ends only if data shows health.
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+            and on (cluster, node) (
+              quorum_kubernetes_node_ready
+            ),
+            "alert_state", "healthy", "", ""
+          )
+          or on (alert_id) label_replace(
+            gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
+            and on (cluster) (quorum_kubernetes_node_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
+            unless on (cluster, node) (quorum_kubernetes_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}),
+            "alert_state", "removed", "", ""
+          )
+        labels:
+          alert_group: gjallarhorn-microk8s
+          alertname: NodeNotReady
+          severity: warning
+        record: gjallarhorn:alert:observed
+      - expr: |-
+          label_replace(label_join(
             max by (cluster) (
               max by (job, instance, cluster) (quorum_kubernetes_minor_version)
               - min by (job, instance, cluster) (quorum_kubernetes_minor_version)
@@ -3110,8 +3146,10 @@ spec:
         record: gjallarhorn:alert:evaluated
       - alert: KubernetesDown
         annotations:
-          action: 'On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite
-            -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`.'
+          action: '{{ if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}`
+            $labels.cluster) }}On each node of the control plane: `sudo microk8s refresh-certs
+            -e server.crt`{{ else -}} On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite
+            -n 50`{{ end }}. Do not run `microk8s leave`, `remove-node` or `reset`.'
           description: No API server is ready. Running pods keep running, but nothing can
             be started, moved or changed.
           evidence: |-
@@ -3122,10 +3160,13 @@ spec:
           runbook_url: /runbooks/KubernetesDown
           summary: '{{ $faults := query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})`
             $labels.cluster) | sortByLabel "node" -}} {{ $labels.cluster }}: Kubernetes
-            is down {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}`
+            is down {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}`
+            $labels.cluster) }}, server.crt has expired. Renew it on each node{{ else }}
+            {{- if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}`
             $labels.cluster) }}, it cannot use its datastore {{- else if query (printf `quorum_margin{cluster=%q}
             >= 0` $labels.cluster) }}, its datastore has a quorum{{ end -}} . Read the log
-            of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}'
+            of kubelite{{ with $faults }} on {{ (first .).Labels.node }}{{ end }}{{ end
+            }}'
         expr: |-
           gjallarhorn:alert:value{alertname="KubernetesDown",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="KubernetesDown",severity="critical"} >= 300
@@ -3135,8 +3176,10 @@ spec:
           severity: critical
       - alert: ApiServerDown
         annotations:
-          action: 'On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -n
-            50`. If an upgrade broke it: `sudo snap revert microk8s`.'
+          action: 'On {{ $labels.node }}: {{ if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}`
+            $labels.cluster $labels.node) }}`sudo microk8s refresh-certs -e server.crt`{{
+            else -}} `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade
+            broke it: `sudo snap revert microk8s`{{ end }}.'
           description: The API server on this node is not ready, although the host is up.
             Another node still has one.
           evidence: |-
@@ -3150,11 +3193,35 @@ spec:
             | sortByLabel "reason" }}{{ with first . }}{{ with .Labels.reason }}{{ if eq
             . "down" }}does not run {{- else if eq . "timeout" }}does not respond {{- else
             if eq . "no_datastore" }}cannot use its datastore{{ else }}is not ready{{ end
-            }}{{ end }}{{ end }}{{ else }}is not ready{{ end }} on {{ $labels.node }}. Read
-            the log of kubelite there, upgrade no other node'
+            }}{{ end }}{{ end }}{{ else }}is not ready{{ end }} on {{ $labels.node }}{{
+            if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}`
+            $labels.cluster $labels.node) }}, server.crt has expired. Renew it{{ else }}.
+            Read the log of kubelite there, upgrade no other node{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="ApiServerDown",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="ApiServerDown",severity="warning"} >= 300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: NodeNotReady
+        annotations:
+          action: 'See why: `microk8s kubectl describe node {{ toLower $labels.node }}`.
+            On {{ $labels.node }}: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
+            -n 50`.'
+          description: Kubernetes starts its pods on other nodes, except those with a volume
+            on this one.
+          evidence: |-
+            {{ range query (printf `floor(topk(1, timestamp(gjallarhorn:alert:state{alertname="NodeNotReady",severity="warning",alert_id=%q})))` $labels.alert_id) }}{{ .Labels.alert_state }} {{ printf "%.0f" .Value }}{{ end }} {{ range query (printf `floor(max(gjallarhorn:alert:last_seen{alertname="NodeNotReady",severity="warning",alert_id=%q} >= 0 or gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning",alert_id=%q}))` $labels.alert_id $labels.alert_id) }}{{ printf "%.0f" .Value }}{{ end }} NodeNotReady/warning/{{ reReplaceAll "[[:cntrl:]]" "?" $labels.alert_id }}
+            {{- range query `ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]))` }}
+            interval {{ printf "%.0f" .Value }}{{ end }}
+          over: '{{ $labels.cluster }}: {{ $labels.node }}, Node not ready alert cleared'
+          runbook_url: /runbooks/NodeNotReady
+          summary: '{{ $labels.cluster }}: Node {{ $labels.node }} is not ready, its pods
+            do not run. Check kubelite and containerd there'
+        expr: |-
+          gjallarhorn:alert:value{alertname="NodeNotReady",severity="warning"}
+          and gjallarhorn:alert:lasted{alertname="NodeNotReady",severity="warning"} >= 720
         labels:
           alert_group: ""
           alert_id: ""
@@ -4371,7 +4438,17 @@ spec:
               "node", "$1", "instance", "([^:]+).*"
             )
             unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-            unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1,
+            unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
+            # The log of a member that is down falls behind too.
+            unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+            # Once the alert fires, this keeps it firing.
+            or on (job, instance, cluster) (
+              last_over_time(gjallarhorn:alert:value{alertname="VoterLagging",severity="warning"}[1d]) and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+            )
+            and on (job, instance, cluster) (
+              gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
+              and last_over_time(gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"}[1d]) >= 300
+            ),
             "alert_id", "/", "job", "instance", "cluster"
           ), "alert_state", "fault", "", "")
           # Without the fault, an alert ends only if data shows health.
@@ -4429,7 +4506,7 @@ spec:
             # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
             unless on (cluster) (
               max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-              and on (cluster) quorum_api_server_fault{reason="down"}
+              and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
               and on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) >= 0
               unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
             )
@@ -4634,10 +4711,11 @@ spec:
             $behind }}. Restart MicroK8s on {{ (first .).Labels.node }} {{- else }}{{ with
             $causes }}{{ with first . }}. {{ .Labels.node }} {{ with .Labels.cause }}{{
             if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap"
-            }}has a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else
-            if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq .
-            "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{
-            else }}is down{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}'
+            }}has a gap in its log {{- else if eq . "files_damaged" }}has damaged files
+            {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired"
+            }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little
+            memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{
+            end }}{{ end }}{{ end }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="QuorumLost",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="QuorumLost",severity="critical"} >= 300
@@ -4672,13 +4750,15 @@ spec:
           severity: critical
       - alert: QuorumNoTolerance
         annotations:
-          action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})`
+          action: '{{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})`
             $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first
-            .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else
-            }}Bring back the node that is named: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
-            $labels.cluster) }}start its etcd, or read its log{{ else }}`microk8s start`
-            there{{ end }}.{{ end }} Before you restart any other node, run `gjallarhorn-exporter
-            safe-to-stop NODE`.'
+            .).Labels.node }}: {{ if eq (first .).Labels.cause "files_damaged" }}let it
+            leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter
+            explain quorum` there{{ end }}. {{- else }}Bring back the node that is named:
+            {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)
+            }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{
+            end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop
+            NODE`.'
           description: 'Just enough voters are left for a quorum.{{ if not (query (printf
             `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} `microk8s
             status` still says "high-availability: yes".{{ end }}'
@@ -4703,13 +4783,14 @@ spec:
             with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster
             (first $down).Labels.node) }}{{ with first . }}{{ with .Labels.cause }}{{ if
             eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has
-            a gap in its log {{- else if eq . "disk_full" }}has a full disk {{- else if
-            eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory"
-            }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is
-            down{{ end }}{{ end }}{{ end }}{{ else }}is down{{ end }}) {{- else if $full
-            }} ({{ stripPort (first $full).Labels.instance }} cannot write){{ end -}} .
-            {{ if and $behind (not $down) }}Restart MicroK8s on {{ (first $behind).Labels.node
-            }}, no other node{{ else }}Do not restart any node{{ end }}'
+            a gap in its log {{- else if eq . "files_damaged" }}has damaged files {{- else
+            if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired"
+            }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little
+            memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{
+            end }}{{ end }}{{ else }}is down{{ end }}) {{- else if $full }} ({{ stripPort
+            (first $full).Labels.instance }} cannot write){{ end -}} . {{ if and $behind
+            (not $down) }}Restart MicroK8s on {{ (first $behind).Labels.node }}, no other
+            node{{ else }}Do not restart any node{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="QuorumNoTolerance",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="QuorumNoTolerance",severity="critical"} >= 600
@@ -4828,7 +4909,9 @@ spec:
           action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the
             node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
             $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node
-            {{ $labels.node }} --force`{{ end }}.'
+            {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster
+            $labels.node) }}{{ stripPort (first .).Labels.address }}{{ else }}{{ $labels.node
+            }}{{ end }} --force`{{ end }}.'
           description: A member without a vote is not responding. It cannot take the place
             of a voter that fails.
           evidence: |-
@@ -4842,11 +4925,12 @@ spec:
             `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node)
             -}} is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed"
             }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{-
-            else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired"
-            }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little
-            memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{
-            end }}{{ end }}. See the runbook {{- else }}has not responded for 12 min. Start
-            it, or remove it if it no longer exists{{ end }}'
+            else if eq . "files_damaged" }}has damaged files {{- else if eq . "disk_full"
+            }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt
+            {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped"
+            }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}. See the runbook {{-
+            else }}has not responded for 12 min. Start it, or remove it if it no longer
+            exists{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="GhostMember",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="GhostMember",severity="warning"} >= 720
