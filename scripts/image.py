@@ -31,6 +31,8 @@ PROGRAMS = {
 }
 # As in the values of the Helm chart.
 REGISTRY = "localhost/gjallarhorn"
+# The chart puts these into its pods, so that a rebuilt image with the same tag restarts them.
+CHECKSUMS = TOP / "deploy/helm/gjallarhorn/files/checksums"
 MANIFEST = "application/vnd.oci.image.manifest.v1+json"
 INDEX = "application/vnd.oci.image.index.v1+json"
 
@@ -108,6 +110,8 @@ def write(program: str, architectures: list[str], version: str, time: int) -> No
     image.files["oci-layout"] = b'{"imageLayoutVersion": "1.0.0"}'
     path = TOP / "dist" / f"{program}_{version}.oci.tar"
     path.write_bytes(image.tar([(name, 0o644, 0, content) for name, content in sorted(image.files.items())]))
+    CHECKSUMS.mkdir(exist_ok=True)
+    (CHECKSUMS / program).write_text(f"{index['digest']}\n")
     print(f"{str(path.relative_to(TOP)):50} {path.stat().st_size:10} bytes")
 
 

@@ -218,8 +218,9 @@ step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_D
 step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOUBLINGS=8
 step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/)'
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
-needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::chart::/)'
-needs=$operator step 'the operator on a Kubernetes node' tests 'test(/^kubernetes::/) - test(/^kubernetes::(chart|rights|secrets|argo_cd|flux)::/)'
+needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure)::/)'
+needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^kubernetes::advice::/)'
+needs=$operator step 'the operator on a Kubernetes node' tests 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|rights|secrets|argo_cd|flux)::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Argo CD and Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::(secrets|argo_cd)::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS GJALLARHORN_FLUX_CONTROLLERS" step 'Flux on a Kubernetes node' tests 'test(/^kubernetes::flux::/)'
 needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::velero|troubles::stores)::/)'

@@ -119,3 +119,19 @@ render --values "$work/mention.yaml"
 has 1234567890123456789 "an id of Discord is changed"
 mention 1234567890123456789
 refused 'put each id in quotes' --values "$work/mention.yaml"
+
+# A copy as Flux has it, with the commit in its version, and after `make package`.
+cp -rL "$chart" "$work/copy"
+chart=$work/copy
+render
+first=$out
+sed -i 's/^version: .*/&+0123456789ab/' "$chart/Chart.yaml"
+render
+[ "$out" = "$first" ] || fail "a commit in the version of the chart changes its objects"
+mkdir -p "$chart/files/checksums"
+for program in exporter router; do echo "rebuilt-$program" >"$chart/files/checksums/gjallarhorn-$program"; done
+render --set backup.enabled=true,smart.enabled=true,router.standby.enabled=true,monitoring.enabled=false
+for program in exporter router; do
+  [ "$(grep -c "checksum/image: .rebuilt-$program" <<<"$out")" = "$(grep -c " image: .*$program:" <<<"$out")" ] ||
+    fail "a rebuilt image of the $program does not restart all its pods"
+done

@@ -8,7 +8,7 @@ tools=$(tests/rig/peers/manifests.sh)
 chart() { # HELM ARGUMENTS...: a part of the chart. Kustomize, and not Helm, manages what is applied.
   "$tools/helm" template gjallarhorn deploy/helm/gjallarhorn --namespace gjallarhorn \
     --set discordSecret=discord,monitoring.dashboards.enabled=false "$@" 2> >(grep -v 'found symbolic link' >&2) |
-    grep -v -e '^# Source: ' -e 'app.kubernetes.io/managed-by: Helm' -e 'helm.sh/chart: '
+    grep -v -e '^# Source: ' -e 'app.kubernetes.io/managed-by: Helm' -e 'helm.sh/chart: ' -e 'checksum/image: '
 }
 
 marked() { # FILE: writes standard input there, below a header.
@@ -32,16 +32,15 @@ render_house() { # FOLDER: the rules for other exporters
     awk -v RS='---\n' '/name: gjallarhorn-rules-house-/ { printf "---\n%s", $0 }' | marked "$1/house/manifests.yaml"
 }
 
-# The component `web` must change the same as the value `web.secret` of the chart.
+# The component `web` must change the same as the value `web.secret` of the chart, except the commands in alerts.
 check_web() {
-  local resources base component
-  render "$work/web" --set web.secret=web
-  mkdir "$work/component"
+  local resources component
+  render "$work/web" --set web.secret=web,chartCommands=false
+  render "$work/component" --set chartCommands=false
   resources=$(cd "$work/web" && printf '%s, ' ./*/manifests.yaml)
   printf 'namespace: gjallarhorn\nresources: [%s]\n' "$resources" >"$work/web/kustomization.yaml"
-  base=$(realpath --relative-to "$work/component" "$here/microk8s")
   component=$(realpath --relative-to "$work/component" "$here/web")
-  printf 'resources: [%s]\ncomponents: [%s]\n' "$base" "$component" >"$work/component/kustomization.yaml"
+  printf 'namespace: gjallarhorn\nresources: [%s]\ncomponents: [%s]\n' "$resources" "$component" >"$work/component/kustomization.yaml"
   "$tools/kubectl" kustomize "$work/web" >"$work/web.yaml"
   "$tools/kubectl" kustomize "$work/component" >"$work/component.yaml"
   diff -u "$work/web.yaml" "$work/component.yaml" -I checksum/config || fail "$here/web differs from the Helm chart with web.secret"

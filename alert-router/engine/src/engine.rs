@@ -3,6 +3,7 @@
 use crate::apply;
 use crate::apply::format_1::Format1Event;
 use crate::chain::ChainBreak;
+use crate::commands::Commands;
 use crate::decision::Decision;
 use crate::event::{Event, Suppression};
 use crate::learned::Learned;
@@ -21,6 +22,7 @@ use crate::webhook::{Alert, Labels, Webhook};
 #[derive(Clone, Debug)]
 pub struct Engine {
     policy: Policy,
+    commands: Commands,
     state: State,
 }
 
@@ -101,7 +103,7 @@ pub struct ReportedAlert {
 impl Engine {
     /// A new engine. Apply [`Engine::configured`] at once, so that alerts that fired before are combined into one message.
     pub fn new(policy: Policy) -> Self {
-        Self { policy, state: State::default() }
+        Self { policy, commands: Commands::default(), state: State::default() }
     }
 
     /// Changes the policy. The state is kept. Apply [`Engine::configured`] next.
@@ -109,6 +111,12 @@ impl Engine {
         self.policy = policy;
         self.state.rebuild_index(&self.policy);
         self.state.rebuild_inhibitions(&self.policy);
+    }
+
+    /// Sets the commands that the router's own alerts name from now on. They are not part of a checkpoint.
+    #[must_use]
+    pub fn with_commands(self, commands: Commands) -> Self {
+        Self { commands, ..self }
     }
 
     /// The event that announces the targets and senders of the policy.
@@ -124,7 +132,7 @@ impl Engine {
 
     /// Applies an event. The same events in the same order always give the same state.
     pub fn apply(&mut self, at: Timestamp, event: &Event) -> Vec<Decision> {
-        apply::apply(&mut self.state, &self.policy, at, event)
+        apply::apply(&mut self.state, &self.policy, &self.commands, at, event)
     }
 
     /// Applies an event of a journal of format 1. The policy should have no inhibit rules, because the router that wrote it had none.
@@ -361,6 +369,6 @@ impl Engine {
         let mut state = State::from_bytes(checkpoint)?;
         state.rebuild_index(&policy);
         state.rebuild_inhibitions(&policy);
-        Ok(Self { policy, state })
+        Ok(Self { state, ..Self::new(policy) })
     }
 }

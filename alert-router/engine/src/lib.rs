@@ -89,6 +89,7 @@
 
 mod apply;
 mod chain;
+mod commands;
 mod decision;
 mod describe;
 mod ending;
@@ -110,6 +111,7 @@ pub mod webhook;
 
 pub use apply::format_1::Format1Event;
 pub use chain::{ChainBreak, is_our_watchdog};
+pub use commands::Commands;
 pub use decision::{Decision, DecisionKind};
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
 pub use event::{Event, Outcome, Suppression};

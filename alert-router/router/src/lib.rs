@@ -16,6 +16,7 @@ pub mod event_loop;
 pub mod families;
 mod frame;
 pub mod graph;
+mod installation;
 pub mod journal;
 pub mod journal_rows;
 pub mod ledger;

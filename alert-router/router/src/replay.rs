@@ -4,6 +4,7 @@ use gjallarhorn_engine::{Engine, Event, Format1Event, Limits, Policy, Timestamp}
 use gjallarhorn_service::failure::chain;
 use tracing::error;
 
+use crate::installation::COMMANDS;
 use crate::journal::load::StoredEvent;
 use crate::journal::rows::{self, CONFIGURED, EDITING_CONFIGURED, OLD_CONFIGURED};
 use crate::journal::writer::Note;
@@ -25,9 +26,13 @@ impl Replay {
     #[must_use]
     pub fn of(policy: Policy, stored: &StoredState) -> Replay {
         let checkpoint = stored.checkpoint.as_ref().map(|(_, bytes)| bytes.as_slice());
-        let mut replay = Replay { engine: Engine::new(policy.clone()), rows: Vec::new(), is_complete: true };
+        let mut replay = Replay {
+            engine: Engine::new(policy.clone()).with_commands(COMMANDS.clone()),
+            rows: Vec::new(),
+            is_complete: true,
+        };
         match checkpoint.map(|bytes| Engine::restore(policy.clone(), bytes)) {
-            Some(Ok(engine)) => replay.engine = engine,
+            Some(Ok(engine)) => replay.engine = engine.with_commands(COMMANDS.clone()),
             Some(Err(failure)) => {
                 error!(reason = %chain(&failure), "cannot read the checkpoint, only the events after it are known");
                 replay.is_complete = false;

@@ -10,6 +10,9 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
+# Alerts and runbooks name commands for this installation: docs/kubernetes-commands.md in the sources. false: those of the Debian packages.
+chartCommands: true
+
 # Metrics about each node: ZFS pools, Raspberry Pi, host settings.
 exporter:
   enabled: true

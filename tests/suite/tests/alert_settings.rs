@@ -48,7 +48,10 @@ fn helm() -> Result<String> {
 
 /// Chart values with these settings, which are one line or a block.
 fn values(settings: &str) -> String {
-    format!("monitoring:\n  dashboards: {{enabled: false}}\n  rules:\n    {}\n", settings.replace('\n', "\n    "))
+    format!(
+        "chartCommands: false\nmonitoring:\n  dashboards: {{enabled: false}}\n  rules:\n    {}\n",
+        settings.replace('\n', "\n    ")
+    )
 }
 
 /// The rules that the chart makes.

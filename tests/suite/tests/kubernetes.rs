@@ -1,8 +1,10 @@
 //! The Helm chart and the Kustomize overlays on a real node, with the images of `make package` and the commands of
 //! `docs/kubernetes.md`. Only `make prove` runs this.
 
+mod advice;
 mod argo_cd;
 mod chart;
+mod disk_pressure;
 mod flux;
 mod incident;
 mod operator;

@@ -9,6 +9,7 @@ mod alert_settings;
 mod backup;
 mod bad_input;
 mod chain;
+mod chart_commands;
 mod charts;
 mod chats;
 mod clock_set;

@@ -4,6 +4,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::{Context, apply};
+use crate::commands::Commands;
 use crate::decision::{Decision, DecisionLog};
 use crate::event::Event;
 use crate::notification::Notification;
@@ -64,12 +65,16 @@ impl State {
             Format1Event::Current(Event::Started { notification }) => {
                 let mut notification = notification.clone();
                 self.align(policy, &mut notification);
-                apply(self, policy, at, &Event::Started { notification })
+                apply(self, policy, &Commands::default(), at, &Event::Started { notification })
             }
-            Format1Event::Current(event) => apply(self, policy, at, event),
+            Format1Event::Current(event) => apply(self, policy, &Commands::default(), at, event),
             Format1Event::Silent { source, since } => {
                 let mut log = DecisionLog::default();
-                self.report_silent_sender(&mut Context { at, policy, log: &mut log }, source, *since);
+                self.report_silent_sender(
+                    &mut Context { at, policy, commands: &Commands::default(), log: &mut log },
+                    source,
+                    *since,
+                );
                 log.into_decisions()
             }
         }

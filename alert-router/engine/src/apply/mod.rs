@@ -31,6 +31,7 @@ mod unknown;
 mod webhook;
 
 use crate::chain;
+use crate::commands::Commands;
 use crate::decision::{Decision, DecisionKind, DecisionLog};
 use crate::event::Event;
 use crate::names::{DeliveryId, TargetName};
@@ -44,6 +45,7 @@ pub(crate) struct Context<'a> {
     /// The time of the event.
     pub(crate) at: Timestamp,
     pub(crate) policy: &'a Policy,
+    pub(crate) commands: &'a Commands,
     /// The decisions so far.
     pub(crate) log: &'a mut DecisionLog,
 }
@@ -59,9 +61,15 @@ pub(crate) struct ReceivedWebhook<'a> {
 }
 
 /// Applies an event; returns the decisions in the order in which they were made.
-pub(crate) fn apply(state: &mut State, policy: &Policy, at: Timestamp, event: &Event) -> Vec<Decision> {
+pub(crate) fn apply(
+    state: &mut State,
+    policy: &Policy,
+    commands: &Commands,
+    at: Timestamp,
+    event: &Event,
+) -> Vec<Decision> {
     let mut log = DecisionLog::default();
-    let context = &mut Context { at, policy, log: &mut log };
+    let context = &mut Context { at, policy, commands, log: &mut log };
     state.first_event_at.get_or_insert(at);
     state.last_event_at = at;
     match event {

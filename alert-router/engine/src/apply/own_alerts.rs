@@ -42,8 +42,9 @@ pub(super) struct OwnAlert<'a> {
 }
 
 impl OwnAlert<'_> {
-    fn alert(&self, status: Status, at: Timestamp) -> Alert {
-        let texts = [("summary", &*self.summary), ("action", &self.action), ("over", &self.resolved)];
+    fn alert(&self, status: Status, context: &Context<'_>) -> Alert {
+        let (at, action) = (context.at, context.commands.replace(&self.action));
+        let texts = [("summary", &*self.summary), ("action", &action), ("over", &self.resolved)];
         let texts = texts.into_iter().chain(self.description.map(|text| ("description", text)));
         let texts = texts.chain(self.host.map(|host| ("nodes", host)));
         let labels = [("alertname", self.name), ("severity", self.severity.as_str()), ("about", &self.about)];
@@ -118,7 +119,7 @@ fn maintenance(host: &str, until: &str) -> OwnAlert<'static> {
 impl State {
     /// Processes an own alert as if it had arrived in a webhook. The end of one that does not fire is ignored.
     pub(super) fn receive_own_alert(&mut self, context: &mut Context<'_>, own_alert: &OwnAlert<'_>, status: Status) {
-        let mut alert = own_alert.alert(status, context.at);
+        let mut alert = own_alert.alert(status, context);
         match self.own_group(&own_alert.about).and_then(|(_, group)| group.firing().next()) {
             Some(firing) => alert.starts_at = firing.key.starts_at,
             None if status == Status::Resolved => return,

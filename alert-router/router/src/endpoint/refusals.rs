@@ -15,6 +15,7 @@ use tracing::warn;
 use super::{DEFAULT_SENDER, WebhookEndpoint};
 use crate::arrivals::refused::{CEASED, end, is_lasting};
 use crate::arrivals::{Refused, Report};
+use crate::installation::COMMANDS;
 use crate::shared::Shared;
 use crate::time::rfc3339;
 
@@ -117,8 +118,8 @@ impl Alert {
             "labels": {"alertname": ALERT, "severity": severity.as_str(), "sender": sender},
             "annotations": {
                 "summary": format!("{sender}: its token is refused, so its alerts do not arrive. Give it the router's token"),
-                "action": "Copy the router's token (`endpoint.bearer_token_files`) into the sender's `credentials_file`. \
-                           Then run `sudo gjallarhorn-router check`.",
+                "action": COMMANDS.replace("Copy the router's token (`endpoint.bearer_token_files`) into the sender's `credentials_file`. \
+                           Then run `sudo gjallarhorn-router check`."),
                 "description": description, "over": over,
             },
         });

@@ -11,9 +11,10 @@ spec:
   install: {remediation: {retries: 3}}
   chart:
     spec:
-      # The copy of the chart in this repository. Every commit to it takes effect, such as a new threshold in files/rules.
+      # The copy of the chart in this repository. A change in it takes effect with a new `version` in its Chart.yaml: see README.md.
+      # With `Revision`, every commit about any app would store the whole release in the cluster again.
       chart: ./charts/gjallarhorn
-      reconcileStrategy: Revision
+      reconcileStrategy: ChartVersion
       sourceRef: {kind: GitRepository, name: flux-system, namespace: flux-system}
   values:
     discordSecret: discord

@@ -1,10 +1,11 @@
+{{/* Flux may add the commit to the version of the chart. With it in a label, every commit would rewrite every object. */}}
 {{- define "gjallarhorn.labels" -}}
 {{ include "gjallarhorn.podLabels" . }}
 app.kubernetes.io/managed-by: {{ .root.Release.Service }}
-helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | replace "+" "_" }}
+helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version | splitList "+" | first }}
 {{- end }}
 
-{{/* Without the version of the chart: Flux adds the commit to it, and every commit would restart the pods. */}}
+{{/* Without the version of the chart, which is no reason to restart a pod. */}}
 {{- define "gjallarhorn.podLabels" -}}
 {{ include "gjallarhorn.selector" . }}
 app.kubernetes.io/version: {{ .root.Chart.AppVersion | quote }}
@@ -26,6 +27,13 @@ app.kubernetes.io/component: {{ .component }}
 {{- $old := eq $image.registry "ghcr.io/gjallarhorn" -}}
 image: {{ if and $old (not $image.tag) }}localhost/gjallarhorn{{ else }}{{ $image.registry }}{{ end }}/{{ .program }}:{{ $image.tag | default .root.Chart.AppVersion }}
 imagePullPolicy: {{ ternary "Never" $image.pullPolicy $old }}
+{{- end }}
+
+{{/* The annotation of a pod that changes with its program, even if the tag does not. scripts/image.py writes the file. */}}
+{{- define "gjallarhorn.imageChecksum" -}}
+{{- with .root.Files.Get (print "files/checksums/" .program) }}
+        checksum/image: {{ trim . | quote }}
+{{- end }}
 {{- end }}
 
 {{/* Container settings that all pods share. */}}

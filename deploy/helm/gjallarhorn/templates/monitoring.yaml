@@ -36,6 +36,7 @@ spec:
 {{- end }}
 {{- $scope := dict "root" . "component" "rules" }}
 {{- if $monitoring.rules.enabled }}
+{{- $commands := include "gjallarhorn.commands" . | fromYamlArray }}
 {{- $settings := dict }}
 {{- include "gjallarhorn.alerts" (dict "root" . "into" $settings) }}
 {{- range $path := $settings.paths }}
@@ -51,6 +52,7 @@ spec:
     {{- if $settings.changed }}{{ include "gjallarhorn.rules" (dict "group" . "changed" $settings.changed) }}{{ end }}
     {{- $rules := list }}
     {{- range .rules }}{{ if not (has (.alert | default .labels.alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
+    {{- range $rules }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands) }}{{ end }}
     {{- if $rules }}
     - {{- set . "rules" $rules | toYaml | nindent 6 }}
     {{- end }}

@@ -30,6 +30,7 @@ spec:
       labels: {{- include "gjallarhorn.podLabels" $scope | nindent 8 }}
       annotations:
         checksum/config: {{ toYaml $config | sha256sum }}
+        {{- include "gjallarhorn.imageChecksum" $scope }}
     spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
       automountServiceAccountToken: false

@@ -62,6 +62,9 @@
 {{- end }}
 {{- end }}
 {{- $config = mergeOverwrite $own $config }}
+{{- /* Its volume may bind it to one node, so it has to start there with a full disk too. */}}
+{{- $full := dict "key" "node.kubernetes.io/disk-pressure" "operator" "Exists" "effect" "NoSchedule" }}
+{{- $values = set (deepCopy $values) "tolerations" (append (default list $values.tolerations) $full) }}
 {{- $scope := dict "root" $ "component" $component "program" "gjallarhorn-router" "values" $values }}
 {{- $name := include "gjallarhorn.name" $scope }}
 {{- with $values }}
@@ -102,8 +105,11 @@ spec:
       labels: {{- include "gjallarhorn.podLabels" $scope | nindent 8 }}
       annotations:
         checksum/config: {{ toYaml $config | sha256sum }}
+        {{- include "gjallarhorn.imageChecksum" $scope }}
     spec:
       {{- include "gjallarhorn.pod" $scope | nindent 6 }}
+      # The kubelet does not evict such a pod when a disk is full. It would then delete the image, which may be in no registry.
+      priorityClassName: system-cluster-critical
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -115,7 +121,12 @@ spec:
         - name: router
           {{- include "gjallarhorn.container" $scope | nindent 10 }}
           args: [serve{{ if not .tokenSecret }}, --allow-unauthenticated{{ end }}{{ include "gjallarhorn.webFlag" $ }}]
-          env: [{name: TZ, value: {{ .timeZone | default "UTC" | quote }}}]
+          env:
+            - {name: TZ, value: {{ .timeZone | default "UTC" | quote }}}
+            {{- with include "gjallarhorn.commands" $ | fromYamlArray }}
+            - name: GJALLARHORN_COMMANDS
+              value: {{ toJson . | quote }}
+            {{- end }}
           ports: [{name: http, containerPort: 19193}]
           securityContext:
             readOnlyRootFilesystem: true

@@ -1990,8 +1990,9 @@ spec:
         record: gjallarhorn:alert:evaluated
       - alert: ConfigRejected
         annotations:
-          action: 'Find the mistake: `promtool check config /etc/prometheus/prometheus.yml`,
-            or `amtool check-config /etc/prometheus/alertmanager.yml`.'
+          action: 'Find the mistake: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
+            logs -l app.kubernetes.io/name=prometheus`, or `kubectl -n $(kubectl get prometheus
+            -A -o jsonpath=''{.items[0].metadata.namespace}'') logs -l app.kubernetes.io/name=alertmanager`.'
           description: New rules and targets are not in use. After a restart, the program
             will not start at all.
           evidence: |-

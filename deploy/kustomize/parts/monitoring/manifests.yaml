@@ -917,7 +917,7 @@ spec:
           action: '{{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q}
             > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"}
             == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target
-            $labels.item) -}} See what is known: `gjallarhorn-exporter explain backup` on
+            $labels.item) -}} See what is known: `curl localhost:19134/explain/backup` on
             {{ stripPort $labels.instance }}. {{ if $too_small }}If the data was deleted
             on purpose, set `usual-since` of the target to that day. {{- else }}Then start
             the backup by hand and read its output.{{ end }} {{- if $labels.item }} If it
@@ -963,7 +963,7 @@ spec:
             eq $kind "zfs" -}} Add the dataset to the job that makes or sends the snapshots.
             If it needs none: `zfs set gjallarhorn:backup=none DATASET`. {{- else -}} Start
             the backup by hand and read its output. Then compare the place it writes to
-            with `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance
+            with `curl localhost:19134/explain/backup` on {{ stripPort $labels.instance
             }}.{{ end }}'
           description: This backup is in the exporter's configuration, and not one good
             copy of it was found.
@@ -1062,7 +1062,7 @@ spec:
           severity: warning
       - alert: BackupShrunk
         annotations:
-          action: 'Compare sizes and files: `gjallarhorn-exporter explain backup` on {{
+          action: 'Compare sizes and files: `curl localhost:19134/explain/backup` on {{
             stripPort $labels.instance }}. If you deleted data on purpose, {{ if lt $value
             1.0 }}set `usual-since` of the target to that day{{ else }}the alert ends after
             four more backups{{ end }}.'
@@ -1265,8 +1265,8 @@ spec:
           severity: warning
       - alert: BackupUnreadable
         annotations:
-          action: 'See the reason and the command that helps: `gjallarhorn-exporter explain
-            backup` on {{ stripPort $labels.instance }}.'
+          action: 'See the reason and the command that helps: `curl localhost:19134/explain/backup`
+            on {{ stripPort $labels.instance }}.'
           description: The exporter cannot read where the backups of {{ $labels.target }}
             are. They may be fine. If this lasts until the next one is due, it counts as
             overdue.
@@ -1278,8 +1278,8 @@ spec:
           runbook_url: /runbooks/BackupUnreadable
           summary: '{{ $state := $labels.state }}{{ range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"}
             == 1` $labels.instance $labels.item) }}{{ $state = .Labels.state }}{{ end -}}
-            {{ $labels.target }}: cannot see its backups ({{ $state }}). Run gjallarhorn-exporter
-            explain backup on {{ stripPort $labels.instance }}'
+            {{ $labels.target }}: cannot see its backups ({{ $state }}). Run curl localhost:19134/explain/backup
+            on {{ stripPort $labels.instance }}'
         expr: |-
           gjallarhorn:alert:value{alertname="BackupUnreadable",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="BackupUnreadable",severity="warning"} >= 3600
@@ -1306,7 +1306,7 @@ spec:
           runbook_url: /runbooks/BackupsLeftOut
           summary: '{{ stripPort $labels.instance }}: too many backups, {{ printf "%.0f"
             $value }} {{ if eq $value 1.0 }}is{{ else }}are{{ end }} not fully watched.
-            Run gjallarhorn-exporter explain backup'
+            Run curl localhost:19134/explain/backup'
         expr: |-
           gjallarhorn:alert:value{alertname="BackupsLeftOut",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="BackupsLeftOut",severity="warning"} >= 900
@@ -1316,7 +1316,7 @@ spec:
           severity: warning
       - alert: BackupStoreUnavailable
         annotations:
-          action: 'Read the reason: `gjallarhorn-exporter explain backup` on {{ stripPort
+          action: 'Read the reason: `curl localhost:19134/explain/backup` on {{ stripPort
             $labels.instance }}, or `velero backup-location get`.'
           description: Backups cannot be made or restored until the storage is available.
           evidence: |-
@@ -1582,7 +1582,7 @@ spec:
           action: '{{ if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
             Since an upgrade the exporter needs the right to list claims and volumes: apply
             the new `backup-rbac.yaml`, or upgrade the chart. {{- else }}See the reason:
-            `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{
+            `curl localhost:19134/explain/backup` on {{ stripPort $labels.instance }}.{{
             end }} To do without: `coverage: { {{- $labels.source }}: false}` below `backup`.'
           description: The backups are still watched, but nobody notices {{ $labels.source
             }} that are in none of them.
@@ -2708,7 +2708,7 @@ spec:
           severity: warning
       - alert: UpsSilent
         annotations:
-          action: 'See the reason: `gjallarhorn-exporter explain house` on {{ stripPort
+          action: 'See the reason: `curl localhost:19134/explain/house` on {{ stripPort
             $labels.instance }}. Most often unplugging the USB cable and plugging it in
             again helps.'
           description: Its server (NUT) does not answer or has no current data. It is unknown
@@ -3228,8 +3228,9 @@ spec:
           severity: warning
       - alert: UpgradeUnfinished
         annotations:
-          action: 'See the versions and the order: `gjallarhorn-exporter explain quorum`.
-            Before each node: `gjallarhorn-exporter safe-to-stop --wait NODE`.'
+          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
+            Before each node: `curl --fail-with-body --retry 180 --retry-delay 5 --retry-all-errors
+            -G localhost:19137/v1/safe-to-stop -d node=NODE`.'
           description: The nodes have had different minor versions of Kubernetes for a day.
             What a manifest may contain depends on the node that is asked.
           evidence: |-
@@ -3253,7 +3254,7 @@ spec:
           severity: warning
       - alert: VersionSkewUnsupported
         annotations:
-          action: 'See the versions and the order: `gjallarhorn-exporter explain quorum`.
+          action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
             Upgrade by one minor version at a time.'
           description: API servers may differ by one minor version. A worker may be up to
             three older than they are, and never newer.
@@ -3280,7 +3281,7 @@ spec:
           action: '{{ if query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}`
             $labels.cluster $labels.node) -}} Check that no volume is bound to it, as the
             runbook says. Then: `microk8s kubectl delete node {{ $labels.node }}`. {{- else
-            }}Compare the two lists: `gjallarhorn-exporter explain quorum`.{{ end }}'
+            }}Compare the two lists: `curl localhost:19137/explain/quorum`.{{ end }}'
           description: '`kubectl get nodes` and the members of the datastore differ, so
             the cluster has fewer nodes than one of them shows.'
           evidence: |-
@@ -3311,8 +3312,8 @@ spec:
           action: '{{ with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})`
             $labels.cluster $labels.node) | sortByLabel "label" -}} Remove it: `microk8s
             kubectl label node {{ (first .).Labels.object }}{{ range . }} {{ .Labels.label
-            }}-{{ end }}`. {{- else }}See which label it is: `gjallarhorn-exporter explain
-            quorum`.{{ end }}'
+            }}-{{ end }}`. {{- else }}See which label it is: `curl localhost:19137/explain/quorum`.{{
+            end }}'
           description: A label does not change what a node does. Whoever trusts it misjudges
             HA, or restarts a voter as if it were a worker.
           evidence: |-
@@ -3550,7 +3551,7 @@ spec:
             == 0` $labels.instance) }} hostname "{{ .hostname }}" becomes "{{ .etc_hostname
             }}" after a reboot. Fix /etc/hostname {{- else }} hostname "{{ .hostname }}"
             is not a valid Kubernetes node name. Rename the host{{ end -}} {{ end }}{{ else
-            }} hostname and node name differ. Run gjallarhorn-exporter explain node{{ end
+            }} hostname and node name differ. Run curl localhost:19134/explain/node{{ end
             }}'
         expr: |-
           gjallarhorn:alert:value{alertname="NodeHostnameMismatch",severity="warning"}
@@ -3815,7 +3816,7 @@ spec:
           severity: warning
       - alert: PiThrottled
         annotations:
-          action: 'Find the cause: `gjallarhorn-exporter explain pi`. If the board is hot,
+          action: 'Find the cause: `curl localhost:19134/explain/pi`. If the board is hot,
             check fan, dust and airflow. If not, check the power supply.'
           description: The firmware runs the CPU slower than Linux asks for. Everything
             on this board is slow, and tools such as `top` still show full speed.
@@ -4017,8 +4018,9 @@ spec:
           severity: critical
       - alert: PrometheusNotStoring
         annotations:
-          action: 'Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus
-            -n 100`.'
+          action: 'Check the disk: `df -h`. The reason is in the log: `kubectl -n $(kubectl
+            get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'') logs -l app.kubernetes.io/name=prometheus
+            --tail 100`.'
           description: Alerts still fire. When its disk is full, Prometheus stores nothing
             more, and no alert can fire.
           evidence: |-
@@ -4038,8 +4040,10 @@ spec:
           severity: warning
       - alert: AlertmanagerNotSending
         annotations:
-          action: 'Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it
-            is the router, compare the token on both sides: `gjallarhorn-router check`.'
+          action: 'Read the reason: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
+            logs -l app.kubernetes.io/name=alertmanager --tail 50`. If it is the router,
+            compare the token on both sides: `kubectl -n gjallarhorn exec gjallarhorn-router-0
+            -- /gjallarhorn-router check --allow-unauthenticated`.'
           description: Alertmanager has failed to deliver by {{ $labels.integration }} for
             15 min. It keeps trying.
           evidence: |-
@@ -4685,7 +4689,7 @@ spec:
         annotations:
           action: '{{ with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})`
             $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first
-            .).Labels.node }}: run `gjallarhorn-exporter explain quorum` there. {{- else
+            .).Labels.node }}: run `curl localhost:19137/explain/quorum` there. {{- else
             }}Start the nodes that are down, one by one.{{ end }} Do not {{ if query (printf
             `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}remove
             members, reset the cluster or delete etcd''s data.{{ else }}run `microk8s leave`,
@@ -4753,12 +4757,12 @@ spec:
           action: '{{ with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})`
             $labels.cluster) | sortByLabel "node" -}} A start does not repair {{ (first
             .).Labels.node }}: {{ if eq (first .).Labels.cause "files_damaged" }}let it
-            leave and join again, as the runbook says{{ else }}run `gjallarhorn-exporter
-            explain quorum` there{{ end }}. {{- else }}Bring back the node that is named:
-            {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)
-            }}start its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{
-            end }} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop
-            NODE`.'
+            leave and join again, as the runbook says{{ else }}run `curl localhost:19137/explain/quorum`
+            there{{ end }}. {{- else }}Bring back the node that is named: {{ if query (printf
+            `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}start
+            its etcd, or read its log{{ else }}`microk8s start` there{{ end }}.{{ end }}
+            Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop
+            -d node=NODE`.'
           description: 'Just enough voters are left for a quorum.{{ if not (query (printf
             `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) }} `microk8s
             status` still says "high-availability: yes".{{ end }}'
@@ -4800,7 +4804,7 @@ spec:
           severity: critical
       - alert: HaNotEnabled
         annotations:
-          action: 'Find the reason: `gjallarhorn-exporter explain quorum`. {{ if query (printf
+          action: 'Find the reason: `curl localhost:19137/explain/quorum`. {{ if query (printf
             `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster) }}etcd needs
             three voters.{{ else }}With three nodes and the `ha-cluster` addon, HA turns
             on by itself.{{ end }}'
@@ -4829,7 +4833,7 @@ spec:
             end }}, fewer than 3 voters. See the runbook {{- else if eq . "addon_disabled"
             }} Enable the ha-cluster addon {{- else if eq . "low_memory_guard" }} A node
             has too little memory for dqlite {{- else }} Reason: {{ reReplaceAll "_" " "
-            . }}{{ end }}{{ end }}{{ else }} Run gjallarhorn-exporter explain quorum{{ end
+            . }}{{ end }}{{ end }}{{ else }} Run curl localhost:19137/explain/quorum{{ end
             }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="HaNotEnabled",severity="warning"}
@@ -4840,7 +4844,7 @@ spec:
           severity: warning
       - alert: HaStatusLies
         annotations:
-          action: Trust `gjallarhorn-exporter explain quorum`, not `microk8s status`. Start
+          action: Trust `curl localhost:19137/explain/quorum`, not `microk8s status`. Start
             the node that is down.
           description: '`microk8s status` says "high-availability: yes" as long as three
             members have the voter role, even if they are down.'
@@ -4906,7 +4910,7 @@ spec:
           severity: warning
       - alert: GhostMember
         annotations:
-          action: 'On {{ $labels.node }}: `gjallarhorn-exporter explain quorum`. If the
+          action: 'On {{ $labels.node }}: `curl localhost:19137/explain/quorum`. If the
             node is gone for good, run on another one: {{ if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
             $labels.cluster) }}`etcdctl member remove ID`{{ else }}`microk8s remove-node
             {{ with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster
@@ -5647,7 +5651,7 @@ spec:
           severity: warning
       - alert: SmartReadingOld
         annotations:
-          action: 'See the reason: `gjallarhorn-exporter explain smart`. If the disk only
+          action: 'See the reason: `curl localhost:19134/explain/smart`. If the disk only
             sleeps, list it under `smart: wake:` in the configuration.'
           description: 'The health of this disk is unknown, and its other SMART alerts cannot
             fire.{{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}`
@@ -5664,8 +5668,7 @@ spec:
             }} in pool {{ . }}{{ end }}, old SMART data alert cleared'
           runbook_url: /runbooks/SmartReadingOld
           summary: '{{ stripPort $labels.instance }}: no SMART data of disk ({{ $labels.name
-            }}) for {{ reReplaceAll " .*" "" (humanizeDuration $value) }}. Run gjallarhorn-exporter
-            explain smart'
+            }}) for {{ reReplaceAll " .*" "" (humanizeDuration $value) }}. Run curl localhost:19134/explain/smart'
         expr: |-
           gjallarhorn:alert:value{alertname="SmartReadingOld",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="SmartReadingOld",severity="warning"} >= 3600
@@ -6117,7 +6120,7 @@ spec:
       - alert: ExporterDown
         annotations:
           action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort
-            $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{
+            $labels.instance }}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{
             else }}Open the targets page of Prometheus. The name of the job must contain
             `gjallarhorn-exporter`.{{ end }}'
           description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min.
@@ -6134,7 +6137,7 @@ spec:
           summary: '{{ if $labels.instance -}} {{ stripPort $labels.instance }}: exporter
             is not responding, this host is not monitored. Check power and network {{- else
             -}} prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check
-            prometheus.yml {{- end }}'
+            the PodMonitor {{- end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"}
           and gjallarhorn:alert:lasted{alertname="ExporterDown",severity="critical"} >= 600
@@ -6145,7 +6148,7 @@ spec:
       - alert: ExporterDown
         annotations:
           action: '{{ if $labels.instance }}Check whether the host is up: `ping {{ stripPort
-            $labels.instance }}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{
+            $labels.instance }}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{
             else }}Open the targets page of Prometheus. The name of the job must contain
             `gjallarhorn-exporter`.{{ end }}'
           description: '{{ if $labels.instance }}Prometheus has had no answer for 10 min.
@@ -6162,7 +6165,7 @@ spec:
           summary: '{{ if $labels.instance -}} {{ stripPort $labels.instance }}: exporter
             is not responding, this host is not monitored. Check power and network {{- else
             -}} prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check
-            prometheus.yml {{- end }}'
+            the PodMonitor {{- end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="ExporterDown",severity="warning"} >= 600
@@ -6193,7 +6196,10 @@ spec:
           severity: critical
       - alert: RoleMissing
         annotations:
-          action: 'See what the exporter looks for: `gjallarhorn-exporter discover`.'
+          action: 'See what the exporter looks for: `kubectl -n gjallarhorn exec $(kubectl
+            -n gjallarhorn get pods -o name -l app.kubernetes.io/component=exporter --field-selector
+            spec.nodeName={{ $labels.instance }}) -- /gjallarhorn-exporter discover --root
+            /host`.'
           description: The exporter monitored this on the host before and does not find
             it now. It was removed, or a container does not see the host's files.
           evidence: |-
@@ -6204,7 +6210,7 @@ spec:
             cleared'
           runbook_url: /runbooks/RoleMissing
           summary: '{{ stripPort $labels.instance }}: nothing found for the {{ $labels.role
-            }} role any more. Run gjallarhorn-exporter discover'
+            }} role any more. Run the runbook''s command'
         expr: |-
           gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="RoleMissing",severity="warning"} >= 600
@@ -6257,7 +6263,8 @@ spec:
           severity: warning
       - alert: SourceStale
         annotations:
-          action: 'See the reason: `gjallarhorn-exporter explain {{ $labels.role }}`.'
+          action: 'See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{
+            else }}curl localhost:19134/explain/{{ $labels.role }}{{ end }}`.'
           description: The exporter cannot read {{ $labels.source }}. Old metrics are dropped,
             and alerts that need them cannot fire.
           evidence: |-
@@ -6272,8 +6279,9 @@ spec:
             }}for {{ humanizeDuration $value }}{{ else }}since the exporter started{{ end
             }} {{- with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"}
             == 1)` $labels.instance $labels.role $labels.source) }} ({{ with . | sortByLabel
-            "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}} . Run gjallarhorn-exporter
-            explain {{ $labels.role }}'
+            "state" | first }}{{ .Labels.state }}{{ end }}){{ end -}} . Run {{ if eq $labels.role
+            "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{
+            $labels.role }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="SourceStale",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="SourceStale",severity="warning"} >= 300
@@ -6284,7 +6292,8 @@ spec:
       - alert: SourceLost
         annotations:
           action: 'Check for a kernel crash: `dmesg -T | grep -iE ''oops|BUG|killed''`.
-            If there is none: `systemctl restart gjallarhorn-exporter`.'
+            If there is none: `kubectl -n gjallarhorn delete pod -l app.kubernetes.io/component=exporter
+            --field-selector spec.nodeName={{ $labels.instance }}`.'
           description: 'The child process that makes the kernel calls is gone. The exporter
             does not start a new one by itself: after a kernel crash it would hang.'
           evidence: |-
@@ -6319,8 +6328,9 @@ spec:
             cleared'
           runbook_url: /runbooks/SeriesLeftOut
           summary: '{{ stripPort $labels.instance }}: {{ printf "%.0f" $value }} {{ $labels.role
-            }} series left out, alerts may be missing. Run gjallarhorn-exporter explain
-            {{ $labels.role }}'
+            }} series left out, alerts may be missing. Run {{ if eq $labels.role "quorum"
+            }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{
+            $labels.role }}{{ end }}'
         expr: |-
           gjallarhorn:alert:value{alertname="SeriesLeftOut",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="SeriesLeftOut",severity="warning"} >= 900
@@ -6330,8 +6340,9 @@ spec:
           severity: warning
       - alert: RulesFailing
         annotations:
-          action: Find the error on the rules page of Prometheus, or with `journalctl -u
-            prometheus`.
+          action: Find the error on the rules page of Prometheus, or with `kubectl -n $(kubectl
+            get prometheus -A -o jsonpath='{.items[0].metadata.namespace}') logs -l app.kubernetes.io/name=prometheus
+            --tail 200`.
           description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often
             because two jobs scrape the same host.
           evidence: |-
@@ -6342,7 +6353,7 @@ spec:
             }}, failing rules alert cleared'
           runbook_url: /runbooks/RulesFailing
           summary: '{{ stripPort $labels.instance }}: rules in {{ reReplaceAll "^.*;" ""
-            $labels.rule_group }} fail, alerts may be missing. Run journalctl -u prometheus'
+            $labels.rule_group }} fail, alerts may be missing. Run the runbook''s command'
         expr: |-
           gjallarhorn:alert:value{alertname="RulesFailing",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="RulesFailing",severity="warning"} >= 300
@@ -6592,8 +6603,8 @@ spec:
         record: gjallarhorn:alert:evaluated
       - alert: RouterDown
         annotations:
-          action: 'On {{ stripPort $labels.instance }}: `systemctl status gjallarhorn-router`,
-            then `journalctl -u gjallarhorn-router -n 50`.'
+          action: 'On {{ stripPort $labels.instance }}: `kubectl -n gjallarhorn get pods
+            -o wide`, then `sudo tail /var/log/containers/gjallarhorn-router-* -n 50`.'
           description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified
             until the router is back. This mail was sent by Alertmanager itself.
           evidence: |-
@@ -6624,7 +6635,7 @@ spec:
           over: 'prometheus: missing router job alert cleared'
           runbook_url: /runbooks/RouterDown
           summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
-            prometheus.yml'
+            the PodMonitor'
         expr: |-
           gjallarhorn:alert:value{alertname="RouterDown",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="RouterDown",severity="warning"} >= 300
@@ -6634,7 +6645,8 @@ spec:
           severity: warning
       - alert: RouterOldestUndelivered
         annotations:
-          action: 'See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router
+          action: 'See the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0 --
+            /gjallarhorn-router explain`, or `sudo tail /var/log/containers/gjallarhorn-router-*
             -n 50`.'
           description: The router cannot deliver to {{ $labels.target }} at the moment.
             It keeps retrying and marks the message as late.
@@ -6646,7 +6658,7 @@ spec:
             cleared'
           runbook_url: /runbooks/RouterOldestUndelivered
           summary: '{{ stripPort $labels.instance }}: a message to {{ $labels.target }}
-            has been waiting for {{ humanizeDuration $value }}. Run gjallarhorn-router explain'
+            has been waiting for {{ humanizeDuration $value }}. Run the runbook''s command'
         expr: |-
           gjallarhorn:alert:value{alertname="RouterOldestUndelivered",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="RouterOldestUndelivered",severity="warning"} >= 60
@@ -6656,8 +6668,9 @@ spec:
           severity: warning
       - alert: RouterTargetDown
         annotations:
-          action: 'See the reason: `journalctl -u gjallarhorn-router -n 50`. Fix the address
-            or password, then test it: `gjallarhorn-router send-test`.'
+          action: 'See the reason: `sudo tail /var/log/containers/gjallarhorn-router-* -n
+            50`. Fix the address or password, then test it: `kubectl -n gjallarhorn exec
+            gjallarhorn-router-0 -- /gjallarhorn-router send-test`.'
           description: '{{ $labels.target }} rejects messages for a reason that retrying
             does not fix: the webhook was deleted, or the password is wrong. No alert gets
             there until this is fixed.'
@@ -6679,8 +6692,8 @@ spec:
           severity: warning
       - alert: RouterJournalDown
         annotations:
-          action: 'Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`,
-            `dmesg -T | tail -50`.'
+          action: 'Check whether the disk is full or read-only: `df -h`, `dmesg -T | tail
+            -50`.'
           description: Alerts are still delivered from memory, and Alertmanager is asked
             to send them again. Do not restart the router until the disk works.
           evidence: |-
@@ -6700,7 +6713,8 @@ spec:
           severity: warning
       - alert: RouterDeadLetters
         annotations:
-          action: 'Read the messages and the reason: `gjallarhorn-router explain`.'
+          action: 'Read the messages and the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0
+            -- /gjallarhorn-router explain`.'
           description: The target rejected the message for good, or could not be reached
             for a whole day. Nobody was notified.
           evidence: |-
@@ -6710,8 +6724,8 @@ spec:
           over: '{{ stripPort $labels.instance }}: undelivered messages alert cleared'
           runbook_url: /runbooks/RouterDeadLetters
           summary: '{{ stripPort $labels.instance }}: {{ $value }} {{ if eq $value 1.0 }}message{{
-            else }}messages{{ end }} could not be delivered, the router gave up. Run gjallarhorn-router
-            explain'
+            else }}messages{{ end }} could not be delivered, the router gave up. Run the
+            runbook''s command'
         expr: |-
           gjallarhorn:alert:value{alertname="RouterDeadLetters",severity="warning"}
           and gjallarhorn:alert:lasted{alertname="RouterDeadLetters",severity="warning"} >= 0

@@ -4,7 +4,7 @@ metadata: {name: alertmanager, namespace: monitoring}
 spec:
   selector: {matchLabels: {app: alertmanager}}
   template:
-    metadata: {labels: {app: alertmanager}}
+    metadata: {labels: {app: alertmanager, app.kubernetes.io/name: alertmanager}}
     spec:
       containers:
         - name: alertmanager

@@ -9,7 +9,7 @@ const UPGRADE: &str = "helm upgrade gjallarhorn deploy/helm/gjallarhorn -n gjall
 /// The chart of the last release. It runs with today's images, the only ones that the node has.
 const BEFORE: &str = "
 mkdir /var/lib/before
-git archive 79700ba5 deploy/helm rules dashboards | tar -x -C /var/lib/before
+git archive f97d868a deploy/helm rules dashboards | tar -x -C /var/lib/before
 cd /var/lib/before
 ";
 
@@ -22,7 +22,7 @@ fn the_chart_rings_the_phone() -> Result<()> {
     node.shell(&format!(
         "{BEFORE}{} --set monitoring.enabled=false,router.config.timing.quiet_hours=off \
          --set image.registry=localhost/gjallarhorn,image.tag={} {FOR_TEST}",
-        documented("## Install", &phone)?,
+        documented("### The chart", &phone)?,
         env!("CARGO_PKG_VERSION")
     ))?;
     start_prometheus(&node)?;

@@ -3,7 +3,7 @@
 mod commands;
 mod values;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
 use gjallarhorn_service::http::{Answer, Route};
@@ -11,6 +11,7 @@ use include_dir::{Dir, include_dir};
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
 use super::{answer, back_to_wall, frame};
+use crate::installation::COMMANDS;
 use commands::{Command, Part};
 pub(super) use values::Values;
 
@@ -78,7 +79,14 @@ pub(super) struct Filled {
     pub(super) values: BTreeMap<String, String>,
     /// Whether a command still has a placeholder.
     pub(super) has_open: bool,
+    /// The commands of the packages in whose place it shows those of the chart.
+    replaced: BTreeSet<String>,
 }
+
+/// The end of a runbook with the chart's commands. A house may have hosts with the packages too.
+#[derive(Template)]
+#[template(path = "pages/runbooks/replaced.html")]
+struct Replaced<'a>(&'a BTreeSet<String>);
 
 /// The runbook of this name, if there is one.
 pub(super) fn filled(name: &str, values: Option<Values<'_>>) -> Option<Filled> {
@@ -89,7 +97,14 @@ pub(super) fn filled(name: &str, values: Option<Values<'_>>) -> Option<Filled> {
 impl Filled {
     /// One line of a command as HTML.
     fn command(&mut self, line: &str, values: Option<Values<'_>>) -> String {
-        let parts = commands::parts(line, |text, name| values?.get(&self.name, text, name));
+        let value = |text: &str, name: &str| values?.get(&self.name, text, name);
+        let replaced = COMMANDS.replace(line);
+        // The text before a placeholder decides its value, and that text may have been replaced.
+        let as_written = |name: &str| value(&line[..line.find(name)? + name.len()], name).filter(|_| replaced != line);
+        let parts = commands::parts(&replaced, |text, name| value(text, name).or_else(|| as_written(name)));
+        if replaced != line {
+            self.replaced.insert(line.trim().to_owned());
+        }
         for part in &parts {
             match part {
                 Part::Text(_) => {}
@@ -138,6 +153,9 @@ fn to_html(name: &str, markdown: &str, values: Option<Values<'_>>, published: fn
     });
     let mut body = String::new();
     html::push_html(&mut body, events);
+    if !filled.replaced.is_empty() {
+        body += &Replaced(&filled.replaced).to_string();
+    }
     Filled { html: body, ..filled }
 }
 

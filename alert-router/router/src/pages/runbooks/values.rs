@@ -49,7 +49,7 @@ const VALUES: [(&str, &str, Source); 26] = [
     ("FluxStuck", "NAMESPACE", Label("exported_namespace")),
     ("CertificateNotRenewed SealedSecretFailed FluxStuck ArgoAppStuck HostUnitFailed", "NAME", Label("name")),
     ("HostUnitFailed", "UNIT", Label("name")),
-    ("ExporterDown KubeNodeDown", "HOST", Host),
+    ("ExporterDown KubeNodeDown Source* Role*", "HOST", Host),
     ("KubeNodeDown", "node NAME", Label("instance")),
     ("KubeNodeDown", "drain NODE", Label("instance")),
     ("SourceStale", "ROLE", Label("role")),

@@ -1,0 +1,18 @@
+//! What the Helm chart tells the router about the way it was installed.
+
+use std::sync::LazyLock;
+
+use gjallarhorn_engine::Commands;
+use tracing::warn;
+
+/// Not a key of the configuration, which the image of an earlier release would refuse.
+const VARIABLE: &str = "GJALLARHORN_COMMANDS";
+
+/// The commands for runbooks and for the router's own alerts. A mistake in them is no reason to deliver no alert.
+pub(crate) static COMMANDS: LazyLock<Commands> = LazyLock::new(|| {
+    let Ok(json) = std::env::var(VARIABLE) else { return Commands::default() };
+    serde_json::from_str(&json).unwrap_or_else(|error| {
+        warn!(%error, "{VARIABLE} is ignored: expected JSON such as [[\"old command\", \"new command\"]]");
+        Commands::default()
+    })
+});
