@@ -24,7 +24,7 @@ backup:
 router:
   timeZone: Europe/Berlin
   tokenSecret: token
-  nodePort: 30193
+  nodePort: 30195
   secrets: [mail]
   config:
     mail:

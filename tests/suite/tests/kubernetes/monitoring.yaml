@@ -23,7 +23,8 @@ kind: Prometheus
 metadata: {name: main, namespace: monitoring}
 spec:
   image: localhost/prometheus:1
-  version: v3.16.0
+  # No newer than the program, which would refuse the keys that the operator writes for a later one.
+  version: v3.5.0
   serviceAccountName: default
   securityContext: {runAsUser: 65534, runAsNonRoot: true, fsGroup: 65534}
   alerting: {alertmanagers: [{name: alertmanager, port: web}]}
