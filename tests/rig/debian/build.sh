@@ -17,8 +17,8 @@ build() {
   # shellcheck disable=SC2016 # the hook's own $1
   mmdebstrap --quiet --mode=root --variant=apt --include=systemd,systemd-sysv,dbus,sudo,iproute2,curl,tzdata,adduser \
     --aptopt='Acquire::Languages "none"' --dpkgopt=force-unsafe-io "${proxies[@]}" \
-    --customize-hook='mkdir -p "$1/srv/packages/partial" && APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq install --download-only \
-      -o Dir::Cache::archives="$1/srv/packages" prometheus prometheus-alertmanager prometheus-node-exporter' \
+    --customize-hook='mkdir -p "$1/srv/packages/partial" && APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get -qq install --download-only --reinstall \
+      -o Dir::Cache::archives="$1/srv/packages" prometheus prometheus-alertmanager prometheus-node-exporter adduser' \
     "$suite" "$root" "${GJALLARHORN_MIRROR:-http://deb.debian.org/debian}"
   (cd "$root/srv/packages" && rm -r partial lock && dpkg-scanpackages . >Packages)
   rm -f "$root"/etc/apt/sources.list.d/* "$root/etc/apt/apt.conf.d/99mmdebstrap"
