@@ -19,18 +19,10 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="AioExhausted",severity="warning"}
-          and on (job, instance) (
-            host_aio_requests and host_aio_requests_max
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>,"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="AioExhausted"} and on(job,instance) (host_aio_requests and host_aio_requests_max)
+      annotations:
+        condition: floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="AioExhausted",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   AlertmanagerNotSending:
     set: essential
     file: prometheus
@@ -39,7 +31,7 @@ alerts:
     - severity: warning
       wait: 900
       annotations:
-        description: Alertmanager has failed to deliver by {{ $labels.integration }} for <<for_words>>. It keeps trying.
+        description: Alertmanager has failed to deliver by {{$labels.integration}} for <<for_words>>. It keeps trying.
   ApiServerDown:
     set: essential
     file: microk8s
@@ -48,47 +40,11 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
-          and on (cluster) quorum_api_server_ready == 1
-          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
-          # Once the alert fires, this keeps it firing.
-          or on (cluster, node) (
-            label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
-          )
-          and on (cluster, node) (
-            gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ApiServerDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster", "node"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ApiServerDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning"} and <<fired>>
-          )
-          and on (cluster, node) (
-            quorum_api_server_ready
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning"}
-          and on (cluster, node) (
-            quorum_api_server_ready
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ApiServerDown",severity="warning"}
-          and on (cluster) quorum_kubernetes_node_ready
-          unless on (cluster, node) quorum_kubernetes_info{duty="control_plane"},
-          "alert_state", "removed", "", ""
-        )
+        label_join(label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")
+        and on(cluster) quorum_api_server_ready == 1
+        unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
+        or on(cluster,node) (label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) (gjallarhorn:current{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="ApiServerDown"} and <<fired>>)),"alert_id","/","cluster","node")
+        or (label_replace((gjallarhorn:current{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="ApiServerDown"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="ApiServerDown"}) and on(cluster,node) (quorum_api_server_ready)
   AppDown:
     set: house
     file: kubernetes
@@ -96,54 +52,12 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          max by (namespace, app) (
-            label_replace(kube_deployment_status_replicas_available == 0 and kube_deployment_spec_replicas > 0, "app", "$1", "deployment", "(.+)")
-            or label_replace(kube_statefulset_status_replicas_ready == 0 and kube_statefulset_replicas > 0, "app", "$1", "statefulset", "(.+)")
-            or label_replace(kube_daemonset_status_number_available == 0 and kube_daemonset_status_desired_number_scheduled > 0, "app", "$1", "daemonset", "(.+)")
-          ),
-          "alert_id", "/", "namespace", "app"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="AppDown",severity="warning"} < 60
-          and (
-            gjallarhorn:alert:open{alertname="AppDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="AppDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="AppDown",severity="warning"} and <<fired>>
-          )
-          and on (namespace, app) (
-            (
-              label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-              or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-              or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)")
-            ) > 0
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="AppDown",severity="warning"}
-          and on (namespace, app) (
-            (
-              label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
-              or label_replace(kube_statefulset_status_replicas_ready, "app", "$1", "statefulset", "(.+)")
-              or label_replace(kube_daemonset_status_number_available, "app", "$1", "daemonset", "(.+)")
-            ) > 0
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="AppDown",severity="warning"}
-          and on () kube_deployment_spec_replicas
-          unless on (namespace, app) (
-            label_replace(kube_deployment_spec_replicas, "app", "$1", "deployment", "(.+)")
-            or label_replace(kube_statefulset_replicas, "app", "$1", "statefulset", "(.+)")
-            or label_replace(kube_daemonset_status_desired_number_scheduled, "app", "$1", "daemonset", "(.+)")
-          ) > 0,
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(namespace,app) (label_replace(kube_deployment_status_replicas_available == 0 and kube_deployment_spec_replicas > 0,"app","$1","deployment","(.+)") or label_replace(kube_statefulset_status_replicas_ready == 0 and kube_statefulset_replicas > 0,"app","$1","statefulset","(.+)") or label_replace(kube_daemonset_status_number_available == 0 and kube_daemonset_status_desired_number_scheduled > 0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
+        or (label_replace((gjallarhorn:current{alertname="AppDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="AppDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="AppDown"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 60,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="AppDown"}) and on(namespace,app) ((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)") or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)") or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)")) > 0)
       annotations:
-        summary: '{{ $labels.namespace }}/{{ $labels.app }}: has been down for <<for_words>> {{- with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app) }} ({{ (first .).Labels.reason }}){{ end -}} . Run kubectl -n {{ $labels.namespace }} get pods'
+        summary: |-
+          {{$labels.namespace}}/{{$labels.app}}: has been down for <<for_words>>{{with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
+          . Run kubectl -n {{$labels.namespace}} get pods
   AppOutOfMemory:
     set: house
     file: kubernetes
@@ -193,41 +107,10 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          backup_data_state{state="dropped"} == 1
-          unless on (job, instance, target) time() - backup_removed_timestamp_seconds < 3600
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, type, data) (
-            backup_data_state{state=~"none|dropped|late"} == 1
-          )
-          and on (job, instance, type, data) (
-            gjallarhorn:alert:open{alertname="BackupDataDropped",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupDataDropped",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupDataDropped",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "type", "data"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupDataDropped",severity="warning"}
-          and on (job, instance, type, data) (
-            backup_data_state{state="covered"} == 1
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupDataDropped",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"}, "type", "$1", "source", "(.*)s")
-          or gjallarhorn:alert:open{alertname="BackupDataDropped",severity="warning"} and on (job, instance, type, data) (
-            backup_data_state{state=~"scratch|copy"} == 1
-            or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"} == 1
-          )
-          or gjallarhorn:alert:open{alertname="BackupDataDropped",severity="warning"} and on (job, instance, type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 1, "type", "$1", "source", "(.*)s")
-          unless on (job, instance, type, data) backup_data_state
-          unless on (job, instance) gjallarhorn_series_dropped{role="backup"} > 0,
-          "alert_state", "removed", "", ""
-        )
+        label_join(backup_data_state{state="dropped"} == 1
+        unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
+        or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) (gjallarhorn:current{alertname="BackupDataDropped"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupDataDropped"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupDataDropped"} and <<fired>>)),"alert_id","/","job","instance","type","data")
+        or gjallarhorn:current{alertname="BackupDataDropped"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
   BackupEmpty:
     set: essential
     file: backup
@@ -239,51 +122,12 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_replace(label_join(
-          (backup_last_files == 0 or backup_last_size_bytes == 0)
-          and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, target, item) (
-            last_over_time(gjallarhorn:alert:value{alertname="BackupEmpty",severity="critical"}[1d])
-            and on (job, instance, target, item) backup_last_result{result=~"partial|failed"} == 1
-          )
-          and on (job, instance, target, item) (
-            gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupEmpty",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"}
-          and on (job, instance, target, item) (
-            (backup_last_files or backup_last_size_bytes)
-            and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupEmpty",severity="critical"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join((backup_last_files == 0 or backup_last_size_bytes == 0)
+        and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1
+        or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupEmpty"}[1d])
+        and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupEmpty"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupEmpty"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupEmpty"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupEmpty"} and on(job,instance,target,item) ((backup_last_files or backup_last_size_bytes)
+        and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1)
   BackupForgotten:
     set: essential
     file: backup
@@ -325,132 +169,20 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_replace(label_join(
-          backup_last_success_timestamp_seconds == 0
-          and on (job, instance, target, item) backup_lost_total > 0
-          unless on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds
-            and on (job, instance, target) (
-              label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-              unless on (job, instance) (
-                backup_left_out_targets > 0
-                or backup_left_out_items{what!="details"}
-                or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-              )
-            )
-            unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds == 0 unless on (job, instance, target, item) (
-              backup_last_success_timestamp_seconds
-              and on (job, instance, target) (
-                label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-                unless on (job, instance) (
-                  backup_left_out_targets > 0
-                  or backup_left_out_items{what!="details"}
-                  or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-                )
-              )
-              unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-            )
-          )
-          and on (job, instance, target, item) (
-            gjallarhorn:alert:open{alertname="BackupLost",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupLost",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupLost",severity="critical"}
-          and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds > 0
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupLost",severity="critical"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds
-            and on (job, instance, target) (
-              label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-              unless on (job, instance) (
-                backup_left_out_targets > 0
-                or backup_left_out_items{what!="details"}
-                or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-              )
-            )
-            unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(backup_last_success_timestamp_seconds == 0
+        and on(job,instance,target,item) backup_lost_total > 0
+        unless on(job,instance,target,item) gjallarhorn:term:unscheduled
+        or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupLost",severity="critical"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          increase(backup_lost_total[1d]) > 0
-          and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds == 0
-            unless on (job, instance, target, item) ALERTS{alertname="BackupLost",<<critical>>}
-          )
-          and on (job, instance, target, item) (
-            gjallarhorn:alert:open{alertname="BackupLost",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupLost",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupLost",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupLost",severity="warning"}
-          and on (job, instance, target, item) (
-            backup_lost_total
-            and on (job, instance, target, item) backup_last_success_timestamp_seconds
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupLost",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupLost",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupLost",severity="warning"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(increase(backup_lost_total[1d]) > 0
+        and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
+        or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0
+        unless on(job,instance,target,item) ALERTS{alertname="BackupLost",<<critical>>}) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupLost",severity="warning"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="warning"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(job,instance,target,item) (backup_lost_total
+        and on(job,instance,target,item) backup_last_success_timestamp_seconds)
   BackupMissing:
     set: essential
     file: backup
@@ -459,40 +191,9 @@ alerts:
     - severity: info
       wait: 900
       observed: |-
-        label_replace(label_join(
-          backup_data_state{state="none"} == 1
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, type, data) (
-            backup_data_state{state=~"none|dropped|late"} == 1
-          )
-          and on (job, instance, type, data) (
-            gjallarhorn:alert:open{alertname="BackupMissing",severity="info"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupMissing",severity="info"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupMissing",severity="info"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "type", "data"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupMissing",severity="info"}
-          and on (job, instance, type, data) (
-            backup_data_state{state="covered"} == 1
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupMissing",severity="info"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"}, "type", "$1", "source", "(.*)s")
-          or gjallarhorn:alert:open{alertname="BackupMissing",severity="info"} and on (job, instance, type, data) (
-            backup_data_state{state=~"scratch|copy"} == 1
-            or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"} == 1
-          )
-          or gjallarhorn:alert:open{alertname="BackupMissing",severity="info"} and on (job, instance, type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 1, "type", "$1", "source", "(.*)s")
-          unless on (job, instance, type, data) backup_data_state
-          unless on (job, instance) gjallarhorn_series_dropped{role="backup"} > 0,
-          "alert_state", "removed", "", ""
-        )
+        label_join(backup_data_state{state="none"} == 1
+        or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) (gjallarhorn:current{alertname="BackupMissing"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupMissing"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupMissing"} and <<fired>>)),"alert_id","/","job","instance","type","data")
+        or gjallarhorn:current{alertname="BackupMissing"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
   BackupNeverSucceeded:
     set: essential
     file: backup
@@ -504,105 +205,19 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          time() - backup_first_seen_timestamp_seconds
-          and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
-          and on (job, instance, target, item) backup_deadline_timestamp_seconds
-          unless on (job, instance, target, item) backup_paused == 1
-          and on (job, instance, target, item) backup_lost_total == 0
-          and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
-          unless on (job, instance, target, item) (
-            label_replace(
-              label_join(
-                (backup_last_success_timestamp_seconds == 0)
-                * on (job, instance, target) group_left (location) topk by (job, instance, target) (1, backup_target_info{kind="zfs"})
-                and on (job, instance, target) backup_last_success_timestamp_seconds > 0,
-                "data", "/", "location", "item"
-              ),
-              "data", "$1", "data", "(?:.*, copy of )?(.*?)/?"
-            )
-            and on (job, instance, data) backup_data_state{type="dataset",state=~"none|new|scratch"} == 1
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, target, item) (
-            time() - backup_first_seen_timestamp_seconds
-            and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
-            and on (job, instance, target, item) backup_deadline_timestamp_seconds
-            unless on (job, instance, target, item) backup_paused == 1
-            unless on (job, instance, target, item) (
-              label_replace(
-                label_join(
-                  (backup_last_success_timestamp_seconds == 0)
-                  * on (job, instance, target) group_left (location) topk by (job, instance, target) (1, backup_target_info{kind="zfs"})
-                  and on (job, instance, target) backup_last_success_timestamp_seconds > 0,
-                  "data", "/", "location", "item"
-                ),
-                "data", "$1", "data", "(?:.*, copy of )?(.*?)/?"
-              )
-              and on (job, instance, data) backup_data_state{type="dataset",state=~"none|new|scratch"} == 1
-            )
-          )
-          and on (job, instance, target, item) (
-            gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupNeverSucceeded",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
-          and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds > 0
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds
-            and on (job, instance, target) (
-              label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-              unless on (job, instance) (
-                backup_left_out_targets > 0
-                or backup_left_out_items{what!="details"}
-                or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-              )
-            )
-            unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-          )
-          or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) backup_paused == 1
-          or gjallarhorn:alert:open{alertname="BackupNeverSucceeded",severity="warning"} and on (job, instance, target, item) (
-            label_replace(
-              label_join(
-                (backup_last_success_timestamp_seconds == 0)
-                * on (job, instance, target) group_left (location) topk by (job, instance, target) (1, backup_target_info{kind="zfs"})
-                and on (job, instance, target) backup_last_success_timestamp_seconds > 0,
-                "data", "/", "location", "item"
-              ),
-              "data", "$1", "data", "(?:.*, copy of )?(.*?)/?"
-            )
-            and on (job, instance, data) backup_data_state{type="dataset",state=~"none|new|scratch"} == 1
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(time() - backup_first_seen_timestamp_seconds
+        and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
+        and on(job,instance,target,item) backup_deadline_timestamp_seconds
+        unless on(job,instance,target,item) backup_paused == 1
+        and on(job,instance,target,item) backup_lost_total == 0
+        and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
+        unless on(job,instance,target,item) gjallarhorn:term:told_as_missing
+        or on(job,instance,target,item) (time() - backup_first_seen_timestamp_seconds
+        and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
+        and on(job,instance,target,item) backup_deadline_timestamp_seconds
+        unless on(job,instance,target,item) backup_paused == 1
+        unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupNeverSucceeded"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupNeverSucceeded"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
   BackupOverdue:
     set: essential
     file: backup
@@ -615,66 +230,14 @@ alerts:
     - severity: critical
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          time() - (backup_last_success_timestamp_seconds > 0)
-          and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
-          unless on (job, instance, target, item) backup_paused == 1
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, target, item) (
-            last_over_time(gjallarhorn:alert:value{alertname="BackupOverdue",severity="critical"}[1d])
-            and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
-            unless on (job, instance, target, item) backup_paused == 1
-          )
-          and on (job, instance, target, item) (
-            gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupOverdue",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
-          and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds > 0
-            and on (job, instance, target, item) backup_deadline_timestamp_seconds >= time()
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds
-            and on (job, instance, target) (
-              label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-              unless on (job, instance) (
-                backup_left_out_targets > 0
-                or backup_left_out_items{what!="details"}
-                or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-              )
-            )
-            unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-          )
-          or gjallarhorn:alert:open{alertname="BackupOverdue",severity="critical"} and on (job, instance, target, item) backup_paused == 1,
-          "alert_state", "removed", "", ""
-        )
+        label_join(time() - (backup_last_success_timestamp_seconds > 0)
+        and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
+        unless on(job,instance,target,item) backup_paused == 1
+        or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupOverdue"}[1d])
+        and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
+        unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupOverdue"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupOverdue"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupOverdue"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupOverdue"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0
+        and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
   BackupPartMissing:
     set: essential
     file: backup
@@ -708,52 +271,11 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          time() - backup_deadline_timestamp_seconds > <<days>> * 86400
-          and on (job, instance, target, item) backup_paused == 1,
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupPaused",severity="warning"}
-          and on (job, instance, target, item) (
-            backup_paused and on (job, instance, target, item) backup_deadline_timestamp_seconds
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupPaused",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupPaused",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupPaused",severity="warning"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="BackupPaused",severity="warning"} and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds
-            and on (job, instance, target) (
-              label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-              unless on (job, instance) (
-                backup_left_out_targets > 0
-                or backup_left_out_items{what!="details"}
-                or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-              )
-            )
-            unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(time() - backup_deadline_timestamp_seconds > <<days>> * 86400
+        and on(job,instance,target,item) backup_paused == 1,"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupPaused"} and on(job,instance,target,item) (backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
+      annotations:
+        condition: time() - backup_deadline_timestamp_seconds > <<days>> * 86400 and on (job, instance, target, item) backup_paused == 1{{range printf `gjallarhorn:no_data{alertname="BackupPaused",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   BackupScheduleRemoved:
     set: essential
     file: backup
@@ -765,61 +287,10 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          time() - backup_removed_timestamp_seconds < 2 * 86400
-          and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, target, item) (
-            time() - backup_removed_timestamp_seconds < 2 * 86400
-          )
-          and on (job, instance, target, item) (
-            gjallarhorn:alert:open{alertname="BackupScheduleRemoved",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupScheduleRemoved",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupScheduleRemoved",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupScheduleRemoved",severity="warning"}
-          and on (job, instance, target, item) (
-            backup_deadline_timestamp_seconds
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupScheduleRemoved",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupScheduleRemoved",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupScheduleRemoved",severity="warning"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="BackupScheduleRemoved",severity="warning"} and on (job, instance, target, item) (
-            backup_last_success_timestamp_seconds
-            and on (job, instance, target) (
-              label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-              unless on (job, instance) (
-                backup_left_out_targets > 0
-                or backup_left_out_items{what!="details"}
-                or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-              )
-            )
-            unless on (job, instance, target, item) backup_deadline_timestamp_seconds
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
+        and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
+        or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupScheduleRemoved"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupScheduleRemoved"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(job,instance,target,item) (backup_deadline_timestamp_seconds)
   BackupShrunk:
     set: essential
     file: backup
@@ -842,62 +313,12 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          floor(100 * (
-            (backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
-            or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
-            or (backup_last_files > 0) / (backup_usual_files > 0)
-          )) < <<percent>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, target, item) (
-            last_over_time(gjallarhorn:alert:value{alertname="BackupShrunk",severity="warning"}[1d])
-            and on (job, instance, target, item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)
-          )
-          and on (job, instance, target, item) (
-            gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="BackupShrunk",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"}
-          and on (job, instance, target, item) (
-            (backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (
-            backup_left_out_targets > 0
-            or backup_left_out_items{what!="details"}
-            or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-          )
-          or gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="BackupShrunk",severity="warning"} and on (job, instance, target) (
-            label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-            unless on (job, instance) (
-              backup_left_out_targets > 0
-              or backup_left_out_items{what!="details"}
-              or gjallarhorn_series_dropped{role="backup"} > 0 unless on (job, instance) backup_left_out_targets
-            )
-          )
-          unless on (job, instance, target, item) (backup_usual_files or backup_usual_size_bytes),
-          "alert_state", "removed", "", ""
-        )
+        label_join(floor(100 * ((backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_files > 0) / (backup_usual_files > 0))) < <<percent>>
+        or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupShrunk"}[1d])
+        and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupShrunk"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupShrunk"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupShrunk"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
+      annotations:
+        condition: 100 * backup_last_files / backup_usual_files < <<percent>> or 100 * backup_last_size_bytes / backup_usual_size_bytes < <<percent>>{{range printf `gjallarhorn:no_data{alertname="BackupShrunk",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   BackupSpaceLow:
     set: optional
     file: backup
@@ -981,29 +402,10 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>,
-          "alert_id", "/", "job", "instance", "target", "item"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupVerifyOverdue",severity="warning"}
-          and on (job, instance, target, item) (
-            backup_verified_timestamp_seconds
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="BackupVerifyOverdue",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, target) backup_target_info
-          unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-          or gjallarhorn:alert:open{alertname="BackupVerifyOverdue",severity="warning"} and on (job, instance, target, item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:alert:open{alertname="BackupVerifyOverdue",severity="warning"} and on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 1, "target", "$1", "item", "(.+)")
-          unless on (job, instance, target, item) backup_last_success_timestamp_seconds
-          unless on (job, instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items),
-          "alert_state", "removed", "", ""
-        )
+        label_join(floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>,"alert_id","/","job","instance","target","item")
+        or gjallarhorn:current{alertname="BackupVerifyOverdue"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
+      annotations:
+        condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>{{range printf `gjallarhorn:no_data{alertname="BackupVerifyOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   BackupWatchedTwice:
     set: optional
     file: backup
@@ -1036,26 +438,17 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>,
-          "alert_id", "/", "cluster", "file"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="CertExpiring",severity="warning"}
-          and on (cluster, file) (
-            quorum_certificate_not_after_timestamp_seconds
-            # A node that is switched off still has its certificate. One that became a worker no longer uses it.
-            unless on (cluster, file) (
-              last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + <<days>> * 86400
-              unless on (instance) quorum_certificate_not_after_timestamp_seconds
-            )
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(floor((min by(cluster,file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>,"alert_id","/","cluster","file")
+        or gjallarhorn:current{alertname="CertExpiring"} and on(cluster,file) (quorum_certificate_not_after_timestamp_seconds
+        unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + <<days>> * 86400 unless on(instance) quorum_certificate_not_after_timestamp_seconds))
       annotations:
-        action: '{{ with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}} On {{ range $i, $node := . }}{{ if $i }}, {{ end }}{{ stripPort $node.Labels.instance }}{{ end }}{{ else }}On that node{{ end }}: {{ if match "^(server|front-proxy-client)[.]crt$" $labels.file }}`sudo microk8s refresh-certs -e {{ $labels.file }}`, one node at a time. {{- else if match "^etcd-" $labels.file }}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says. {{- else }}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{ end }}'
-        summary: '{{ $nodes := query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) -}} {{ $labels.cluster }}: {{ $labels.file }} {{- with $nodes }}{{ if eq (len .) 1 }} on {{ stripPort (first .).Labels.instance }}{{ else }} on {{ len . }} nodes{{ end }}{{ end }} {{ if lt $value 0.0 }}has expired{{ else }}expires in {{ $value }} days{{ end }}. Renew it'
+        action: |-
+          {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
+          On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
+        condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>{{range printf `gjallarhorn:no_data{alertname="CertExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        summary: |-
+          {{$nodes:=query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) -}}
+          {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
   CertMismatch:
     set: optional
     file: quorum
@@ -1081,23 +474,10 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>,
-          "alert_id", "/", "exported_namespace", "namespace", "name"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="CertificateNotRenewed",severity="warning"}
-          and on (exported_namespace, namespace, name) (
-            certmanager_certificate_renewal_timestamp_seconds
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="CertificateNotRenewed",severity="warning"}
-          and on () certmanager_certificate_renewal_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(exported_namespace,namespace,name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>,"alert_id","/","exported_namespace","namespace","name")
+        or gjallarhorn:current{alertname="CertificateNotRenewed"} and on(exported_namespace,namespace,name) (certmanager_certificate_renewal_timestamp_seconds)
+      annotations:
+        condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="CertificateNotRenewed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   ClusterDnsFailing:
     set: house
     file: kubernetes
@@ -1124,20 +504,12 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > <<percent>>
-          and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > <<per_second>>,
-          "alert_id", "/"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ClusterDnsFailing",severity="warning"}
-          and on () (
-            coredns_dns_responses_total
-            and on () coredns_dns_responses_total offset 3m
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > <<percent>>
+        and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > <<per_second>>,"alert_id","/")
+        or gjallarhorn:current{alertname="ClusterDnsFailing"} and on() (coredns_dns_responses_total
+        and on() coredns_dns_responses_total offset 3m)
+      annotations:
+        condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > <<percent>> and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > <<per_second>>{{range printf `gjallarhorn:no_data{alertname="ClusterDnsFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   ConfigRejected:
     set: house
     file: watchers
@@ -1179,29 +551,11 @@ alerts:
     - severity: warning
       wait: 180
       observed: |-
-        label_replace(label_join(
-          max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
-          and
-          max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
-          # Once the alert fires, this keeps it firing.
-          or on () (
-            max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
-          )
-          and on () (
-            gjallarhorn:alert:open{alertname="DnsDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="DnsDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="DnsDown",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="DnsDown",severity="warning"}
-          and on () (
-            max(house_probe_success{layer="dns"} or probe_success{layer="dns"})
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
+        and
+        max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
+        or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() (gjallarhorn:current{alertname="DnsDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="DnsDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="DnsDown"} and <<fired>>)),"alert_id","/")
+        or gjallarhorn:current{alertname="DnsDown"} and on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
   DomainNotTolerated:
     set: optional
     file: quorum
@@ -1227,18 +581,10 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="DqliteCpuHigh",severity="warning"}
-          and on (job, instance) (
-            100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < <<percent>>
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>,"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="DqliteCpuHigh"} and on(job,instance) (100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < <<percent>>)
+      annotations:
+        condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="DqliteCpuHigh",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   EccCorrected:
     set: house
     file: hosts
@@ -1257,32 +603,11 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="EccCorrected",severity="warning"} < 3600
-          and (
-            gjallarhorn:alert:open{alertname="EccCorrected",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="EccCorrected",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="EccCorrected",severity="warning"} and <<fired>>
-          )
-          and on (job, instance) (
-            node_edac_correctable_errors_total
-            and on (job, instance) node_edac_correctable_errors_total offset 15m
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="EccCorrected",severity="warning"}
-          and on (job, instance) (
-            node_edac_correctable_errors_total
-            and on (job, instance) node_edac_correctable_errors_total offset 15m
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(floor(sum by(job,instance) (max by(job,instance,controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>,"alert_id","/","job","instance")
+        or (label_replace((gjallarhorn:current{alertname="EccCorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccCorrected"} and on(alert_id) (gjallarhorn:alert:open{alertname="EccCorrected"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3600,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="EccCorrected"}) and on(job,instance) (node_edac_correctable_errors_total
+        and on(job,instance) node_edac_correctable_errors_total offset 15m)
+      annotations:
+        condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>{{range printf `gjallarhorn:no_data{alertname="EccCorrected",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   EccNotReported:
     set: essential
     file: house
@@ -1298,32 +623,9 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_replace(label_join(
-          sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="EccUncorrected",severity="critical"} < 3600
-          and (
-            gjallarhorn:alert:open{alertname="EccUncorrected",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="EccUncorrected",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="EccUncorrected",severity="critical"} and <<fired>>
-          )
-          and on (job, instance) (
-            node_edac_uncorrectable_errors_total
-            and on (job, instance) node_edac_uncorrectable_errors_total offset 15m
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="EccUncorrected",severity="critical"}
-          and on (job, instance) (
-            node_edac_uncorrectable_errors_total
-            and on (job, instance) node_edac_uncorrectable_errors_total offset 15m
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(sum by(job,instance) (max by(job,instance,controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0,"alert_id","/","job","instance")
+        or (label_replace((gjallarhorn:current{alertname="EccUncorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccUncorrected"} and on(alert_id) (gjallarhorn:alert:open{alertname="EccUncorrected"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="EccUncorrected"}) and on(job,instance) (node_edac_uncorrectable_errors_total
+        and on(job,instance) node_edac_uncorrectable_errors_total offset 15m)
   EtcdAlarm:
     set: essential
     file: quorum
@@ -1331,30 +633,8 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_replace(label_join(
-          max by (cluster, alarm) (quorum_alarm) == 1,
-          "alert_id", "/", "cluster", "alarm"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="EtcdAlarm",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical"} and <<fired>>
-          )
-          and on (cluster, alarm) (
-            quorum_alarm
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="EtcdAlarm",severity="critical"}
-          and on (cluster, alarm) (
-            quorum_alarm
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster,alarm) (quorum_alarm) == 1,"alert_id","/","cluster","alarm")
+        or (label_replace((gjallarhorn:current{alertname="EtcdAlarm"} >= <<for_seconds>> or gjallarhorn:current{alertname="EtcdAlarm"} and on(alert_id) (gjallarhorn:alert:open{alertname="EtcdAlarm"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="EtcdAlarm"}) and on(cluster,alarm) (quorum_alarm)
   ExporterDown:
     set: essential
     file: watching
@@ -1363,81 +643,28 @@ alerts:
     - severity: critical
       wait: 600
       observed: |-
-        label_replace(label_join(
-          up{job=~".*gjallarhorn-exporter.*"} == 0
-          and on (job, instance)
-          (
-            last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1
-            or on (job, instance)
-            (last_over_time(quorum_voters[1d]) unless on (cluster) quorum_voters)
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            up{job=~".*gjallarhorn-exporter.*"} == 0
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ExporterDown",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}
-          and on (job, instance) (
-            up{job=~".*gjallarhorn-exporter.*"}
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"}
-          and on () up,
-          "alert_state", "removed", "", ""
-        )
+        label_join(up{job=~".*gjallarhorn-exporter.*"} == 0
+        and on(job,instance)
+        (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1 or on(job,instance) (last_over_time(quorum_voters[1d]) unless on(cluster) quorum_voters))
+        or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) (gjallarhorn:current{alertname="ExporterDown",severity="critical"} >= <<for_seconds>> or gjallarhorn:current{alertname="ExporterDown",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="ExporterDown",severity="critical"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"})
       annotations:
-        description: '{{ if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+        description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          up{job=~".*gjallarhorn-exporter.*"} == 0
-          unless on (job, instance)
-          gjallarhorn:alert:observed{alertname="ExporterDown",severity="critical",alert_state="fault"}
-          unless on (instance)
-          label_replace(
-            max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
-            "instance", "$1", "node", "(.+)"
-          )
-          or
-          absent(up{job=~".*gjallarhorn-exporter.*"})
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            up{job=~".*gjallarhorn-exporter.*"} == 0
-            unless on (job, instance) ALERTS{alertname="ExporterDown",<<critical>>}
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ExporterDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}
-          and on (job, instance) (
-            up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"})
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"}
-          and on () up,
-          "alert_state", "removed", "", ""
-        )
+        label_join(up{job=~".*gjallarhorn-exporter.*"} == 0
+        unless on(job,instance)
+        gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
+        unless on(instance)
+        label_replace(max by(node) (quorum_peer_up) == 0 and on(node) quorum_member_info{role="voter"} == 1,"instance","$1","node","(.+)")
+        or
+        absent(up{job=~".*gjallarhorn-exporter.*"})
+        or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0
+        unless on(job,instance) ALERTS{alertname="ExporterDown",<<critical>>}) and on(job,instance) (gjallarhorn:current{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:current{alertname="ExporterDown",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="ExporterDown",severity="warning"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
       annotations:
-        description: '{{ if $labels.instance }}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{ else }}No alert about pools, boards or the cluster can fire.{{ end }}'
+        description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
   FluxStuck:
     set: house
     file: gitops
@@ -1445,39 +672,9 @@ alerts:
     - severity: warning
       wait: 1800
       observed: |-
-        label_replace(label_join(
-          group by (exported_namespace, name) (
-            flux_resource_info{ready="False",suspended!="True"}
-            or gotk_resource_info{ready="False",suspended!="true"}
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (exported_namespace, name) (
-            group by (exported_namespace, name) (
-              flux_resource_info{ready="Unknown",suspended!="True"}
-              or gotk_resource_info{ready="Unknown",suspended!="true"}
-            )
-          )
-          and on (exported_namespace, name) (
-            gjallarhorn:alert:open{alertname="FluxStuck",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="FluxStuck",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="FluxStuck",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "exported_namespace", "name"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="FluxStuck",severity="warning"}
-          and on (exported_namespace, name) (
-            flux_resource_info{ready="True"} or gotk_resource_info{ready="True"}
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="FluxStuck",severity="warning"}
-          and on () (flux_resource_info or gotk_resource_info)
-          unless on (exported_namespace, name) (flux_resource_info{suspended!="True"} or gotk_resource_info{suspended!="true"}),
-          "alert_state", "removed", "", ""
-        )
+        label_join(group by(exported_namespace,name) (flux_resource_info{ready="False",suspended!="True"} or gotk_resource_info{ready="False",suspended!="true"})
+        or on(exported_namespace,name) (group by(exported_namespace,name) (flux_resource_info{ready="Unknown",suspended!="True"} or gotk_resource_info{ready="Unknown",suspended!="true"})) and on(exported_namespace,name) (gjallarhorn:current{alertname="FluxStuck"} >= <<for_seconds>> or gjallarhorn:current{alertname="FluxStuck"} and on(alert_id) (gjallarhorn:alert:open{alertname="FluxStuck"} and <<fired>>)),"alert_id","/","exported_namespace","name")
+        or gjallarhorn:current{alertname="FluxStuck"} and on(exported_namespace,name) (flux_resource_info{ready="True"} or gotk_resource_info{ready="True"})
   GatewayDown:
     set: essential
     file: house
@@ -1492,37 +689,15 @@ alerts:
     - severity: warning
       wait: 720
       observed: |-
-        label_replace(label_join(
-          label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
-          and on (cluster, node) quorum_member_info{role!="voter"} == 1
-          # Once the alert fires, this keeps it firing.
-          or on (cluster, node) (
-            label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
-            and on (cluster, node) quorum_member_info
-          )
-          and on (cluster, node) (
-            gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="GhostMember",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="GhostMember",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster", "node"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
-          and on (cluster, node) (
-            quorum_peer_up and on (cluster, node) quorum_member_info
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="GhostMember",severity="warning"}
-          and on (cluster) quorum_member_info
-          unless on (cluster, node) quorum_member_info,
-          "alert_state", "removed", "", ""
-        )
+        label_join(label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
+        and on(cluster,node) quorum_member_info{role!="voter"} == 1
+        or on(cluster,node) (label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
+        and on(cluster,node) quorum_member_info) and on(cluster,node) (gjallarhorn:current{alertname="GhostMember"} >= <<for_seconds>> or gjallarhorn:current{alertname="GhostMember"} and on(alert_id) (gjallarhorn:alert:open{alertname="GhostMember"} and <<fired>>)),"alert_id","/","cluster","node")
+        or gjallarhorn:current{alertname="GhostMember"} and on(cluster,node) (quorum_peer_up and on(cluster,node) quorum_member_info)
       annotations:
-        summary: '{{ $labels.cluster }}: member {{ $labels.node }} {{ with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}} is down, it {{ with first . }}{{ with .Labels.cause }}{{ if eq . "address_changed" }}has a new IP address {{- else if eq . "log_gap" }}has a gap in its log {{- else if eq . "files_damaged" }}has damaged files {{- else if eq . "disk_full" }}has a full disk {{- else if eq . "certificate_expired" }}has an expired cluster.crt {{- else if eq . "low_memory" }}has too little memory {{- else if eq . "stopped" }}was stopped{{ else }}is down{{ end }}{{ end }}{{ end }}. See the runbook {{- else }}has not responded for <<for_words>>. Start it, or remove it if it no longer exists{{ end }}'
+        summary: |-
+          {{$labels.cluster}}: member {{$labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
+          is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for <<for_words>>. Start it, or remove it if it no longer exists{{end}}
   HaNotEnabled:
     set: essential
     file: quorum
@@ -1530,34 +705,13 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (quorum_ha) == 0
-          and on (cluster) max by (cluster) (quorum_voters) < 3
-          and on (cluster) (
-            max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2
-            or quorum_worker_info
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (cluster) (
-            max by (cluster) (quorum_ha) == 0
-            and on (cluster) max by (cluster) (quorum_voters) < 3
-            and on (cluster) (last_over_time(quorum_worker_info[1d]) unless on (cluster, node) quorum_own_member_info)
-          )
-          and on (cluster) (
-            gjallarhorn:alert:open{alertname="HaNotEnabled",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="HaNotEnabled",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="HaNotEnabled",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HaNotEnabled",severity="warning"}
-          and on (cluster) (
-            quorum_ha and on (cluster) quorum_voters and on (cluster) quorum_members
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster) (quorum_ha) == 0
+        and on(cluster) max by(cluster) (quorum_voters) < 3
+        and on(cluster) (max by(cluster) (sum by(cluster,instance) (max by(cluster,instance,role) (quorum_members))) >= 2 or quorum_worker_info)
+        or on(cluster) (max by(cluster) (quorum_ha) == 0
+        and on(cluster) max by(cluster) (quorum_voters) < 3
+        and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) (gjallarhorn:current{alertname="HaNotEnabled"} >= <<for_seconds>> or gjallarhorn:current{alertname="HaNotEnabled"} and on(alert_id) (gjallarhorn:alert:open{alertname="HaNotEnabled"} and <<fired>>)),"alert_id","/","cluster")
+        or gjallarhorn:current{alertname="HaNotEnabled"} and on(cluster) (quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
   HaStatusLies:
     set: essential
     file: quorum
@@ -1565,32 +719,10 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (quorum_ha_reported) == 1
-          and on (cluster)
-          max by (cluster) (quorum_ha) == 0,
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="HaStatusLies",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning"} and <<fired>>
-          )
-          and on (cluster) (
-            quorum_ha_reported and on (cluster) quorum_ha
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HaStatusLies",severity="warning"}
-          and on (cluster) (
-            quorum_ha_reported and on (cluster) quorum_ha
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster) (quorum_ha_reported) == 1
+        and on(cluster)
+        max by(cluster) (quorum_ha) == 0,"alert_id","/","cluster")
+        or (label_replace((gjallarhorn:current{alertname="HaStatusLies"} >= <<for_seconds>> or gjallarhorn:current{alertname="HaStatusLies"} and on(alert_id) (gjallarhorn:alert:open{alertname="HaStatusLies"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="HaStatusLies"}) and on(cluster) (quorum_ha_reported and on(cluster) quorum_ha)
   HostClockNotSynced:
     set: house
     file: hosts
@@ -1626,35 +758,18 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          min by (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - <<percent>> / 100
-          ) < <<gibibytes>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, device) (
-            min by (job, instance, device) (
-              node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30
-              and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - <<percent>> / 100)
-            ) < 1.1 * <<gibibytes>>
-          )
-          and on (job, instance, device) (
-            gjallarhorn:alert:open{alertname="HostDiskFilling",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="HostDiskFilling",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="HostDiskFilling",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "device"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HostDiskFilling",severity="warning"}
-          and on (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs"} and node_filesystem_size_bytes
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - <<percent>> / 100) < <<gibibytes>>
+        or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - <<percent>> / 100)) < 1.1 * <<gibibytes>>) and on(job,instance,device) (gjallarhorn:current{alertname="HostDiskFilling"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFilling"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling"} and <<fired>>)))
+        * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
+        or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
+        or gjallarhorn:current{alertname="HostDiskFilling"} and on(job,instance,alert_subject) (label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) node_filesystem_avail_bytes)
+        or gjallarhorn:current{alertname="HostDiskFilling"} and on(job,instance,device,alert_subject) node_filesystem_avail_bytes and on(job,instance) node_filesystem_size_bytes
       annotations:
-        summary: '{{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }} is more than <<percent>>% full, {{ printf "%.1f" $value }} GiB left. See what is large with du'
+        condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - <<percent>> / 100) < <<gibibytes>>{{range printf `gjallarhorn:no_data{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        summary: |-
+          {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+          {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than <<percent>>% full, {{printf "%.1f" $value}} GiB left. See what is large with du
   HostDiskFull:
     set: essential
     file: hosts
@@ -1683,33 +798,15 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_replace(label_join(
-          min by (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < <<percent_free>> / 100
-          ) < <<gibibytes>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, device) (
-            min by (job, instance, device) (
-              node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
-              and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * <<percent_free>> / 100
-            ) < 1.1 * <<gibibytes>>
-          )
-          and on (job, instance, device) (
-            gjallarhorn:alert:open{alertname="HostDiskFull",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="HostDiskFull",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="HostDiskFull",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "device"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HostDiskFull",severity="critical"}
-          and on (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs"} and node_filesystem_size_bytes
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < <<percent_free>> / 100) < <<gibibytes>>
+        or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * <<percent_free>> / 100) < 1.1 * <<gibibytes>>) and on(job,instance,device) (gjallarhorn:current{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostDiskFull"} and <<fired>>)))
+        * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
+        or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
+        or gjallarhorn:current{alertname="HostDiskFull"} and on(job,instance,alert_subject) (label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) node_filesystem_avail_bytes)
+        or gjallarhorn:current{alertname="HostDiskFull"} and on(job,instance,device,alert_subject) node_filesystem_avail_bytes and on(job,instance) node_filesystem_size_bytes
+      annotations:
+        condition: node_filesystem_avail_bytes < <<gibibytes>> * 2^30 and 100 * node_filesystem_avail_bytes / node_filesystem_size_bytes < <<percent_free>>{{range printf `gjallarhorn:no_data{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   HostInodesLow:
     set: house
     file: hosts
@@ -1729,18 +826,14 @@ alerts:
     - severity: warning
       wait: 1800
       observed: |-
-        label_replace(label_join(
-          100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < <<percent>>,
-          "alert_id", "/", "job", "instance", "device"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HostInodesLow",severity="warning"}
-          and on (job, instance, device) (
-            node_filesystem_files_free{fstype=~"ext4|f2fs"} and node_filesystem_files
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join((100 * min by(job,instance,device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < <<percent>>)
+        * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostInodesLow"}
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
+        or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") or 0 * node_filesystem_files) ^ 0,"alert_id","/","job","instance","device")
+        or gjallarhorn:current{alertname="HostInodesLow"} and on(job,instance,alert_subject) (label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) (node_filesystem_files_free and node_filesystem_files))
+        or gjallarhorn:current{alertname="HostInodesLow"} and on(job,instance,device,alert_subject) (node_filesystem_files_free and node_filesystem_files)
+      annotations:
+        condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   HostLinkSlow:
     set: house
     file: hosts
@@ -1767,24 +860,10 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          100 * (
-            max by (job, instance) (node_memory_MemAvailable_bytes)
-            + (
-              max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0))
-              or 0 * max by (job, instance) (node_memory_MemAvailable_bytes)
-            )
-          ) / max by (job, instance) (node_memory_MemTotal_bytes) < <<percent>>,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HostMemoryLow",severity="warning"}
-          and on (job, instance) (
-            node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(100 * (max by(job,instance) (node_memory_MemAvailable_bytes) + (max by(job,instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min,0)) or 0 * max by(job,instance) (node_memory_MemAvailable_bytes))) / max by(job,instance) (node_memory_MemTotal_bytes) < <<percent>>,"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="HostMemoryLow"} and on(job,instance) (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes)
+      annotations:
+        condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="HostMemoryLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   HostOutOfMemory:
     set: house
     file: hosts
@@ -1810,19 +889,11 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= <<reboots>>,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HostRebootLoop",severity="warning"}
-          and on (job, instance) (
-            node_time_seconds and node_boot_time_seconds
-            and on (job, instance) node_boot_time_seconds offset 15m
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(job,instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= <<reboots>>,"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="HostRebootLoop"} and on(job,instance) (node_time_seconds and node_boot_time_seconds
+        and on(job,instance) node_boot_time_seconds offset 15m)
+      annotations:
+        condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= <<reboots>>{{range printf `gjallarhorn:no_data{alertname="HostRebootLoop",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   HostTooHot:
     set: house
     file: hosts
@@ -1843,35 +914,13 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          max by (job, instance, chip) (
-            node_hwmon_temp_celsius
-            >= on (job, instance, chip, sensor) group_left ()
-            min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, chip) (
-            max by (job, instance, chip) (
-              node_hwmon_temp_celsius
-              >= on (job, instance, chip, sensor) group_left ()
-              min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>> - 3
-            )
-          )
-          and on (job, instance, chip) (
-            gjallarhorn:alert:open{alertname="HostTooHot",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="HostTooHot",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="HostTooHot",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "chip"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="HostTooHot",severity="warning"}
-          and on (job, instance, chip) (
-            node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join((max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>)
+        or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>> - 3)) and on(job,instance,chip) (gjallarhorn:current{alertname="HostTooHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostTooHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostTooHot"} and <<fired>>)))
+        * on(job,instance,chip) group_left(alert_subject) topk by(job,instance,chip) (1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,"alert_id","/","job","instance","chip")
+        or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") and on(job,instance,chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
+        or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,chip,alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+      annotations:
+        condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>){{range printf `gjallarhorn:no_data{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   HostUnitFailed:
     set: house
     file: hosts
@@ -1893,29 +942,11 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
-          unless
-          max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
-          # Once the alert fires, this keeps it firing.
-          or on () (
-            max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
-          )
-          and on () (
-            gjallarhorn:alert:open{alertname="InternetDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="InternetDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="InternetDown",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="InternetDown",severity="warning"}
-          and on () (
-            max(house_probe_success{layer="internet"} or probe_success{layer="internet"})
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
+        unless
+        max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
+        or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() (gjallarhorn:current{alertname="InternetDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="InternetDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="InternetDown"} and <<fired>>)),"alert_id","/")
+        or gjallarhorn:current{alertname="InternetDown"} and on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
   KubeNodeDown:
     set: house
     file: kubernetes
@@ -1937,41 +968,11 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-          unless on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) < 0
-          unless on (cluster) max by (cluster) (quorum_leader_confirmed unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-          # Once the alert fires, this keeps it firing.
-          or on (cluster) (
-            max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-          )
-          and on (cluster) (
-            gjallarhorn:alert:open{alertname="KubernetesDown",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="KubernetesDown",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="KubernetesDown",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="KubernetesDown",severity="critical"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="KubernetesDown",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="KubernetesDown",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="KubernetesDown",severity="critical"} and <<fired>>
-          )
-          and on (cluster) (
-            quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="KubernetesDown",severity="critical"}
-          and on (cluster) (
-            quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
+        unless on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
+        unless on(cluster) max by(cluster) (quorum_leader_confirmed unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
+        or on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster) (gjallarhorn:current{alertname="KubernetesDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="KubernetesDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="KubernetesDown"} and <<fired>>)),"alert_id","/","cluster")
+        or (label_replace((gjallarhorn:current{alertname="KubernetesDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="KubernetesDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="KubernetesDown"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="KubernetesDown"}) and on(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
   LeaderFlapping:
     set: optional
     file: quorum
@@ -1989,19 +990,11 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>,
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="LeaderFlapping",severity="warning"}
-          and on (cluster) (
-            quorum_leader_changes_total
-            and on (cluster) quorum_leader_changes_total offset 13m
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(floor(max by(cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>,"alert_id","/","cluster")
+        or gjallarhorn:current{alertname="LeaderFlapping"} and on(cluster) (quorum_leader_changes_total
+        and on(cluster) quorum_leader_changes_total offset 13m)
+      annotations:
+        condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>{{range printf `gjallarhorn:no_data{alertname="LeaderFlapping",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   MainsLost:
     set: essential
     file: house
@@ -2032,36 +1025,11 @@ alerts:
     - severity: warning
       wait: 1800
       observed: |-
-        label_replace(label_join(
-          100 * max by (job) (
-            minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
-            or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
-          ) < <<percent>>
-          # Once the alert fires, this keeps it firing.
-          or on (job) (
-            100 * max by (job) (
-              minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
-              or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
-            ) < <<percent>> + 1
-          )
-          and on (job) (
-            gjallarhorn:alert:open{alertname="MinioFull",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="MinioFull",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="MinioFull",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="MinioFull",severity="warning"}
-          and on (job) (
-            100 * max by (job) (
-              minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
-              or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
-            )
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>>
+        or on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>> + 1) and on(job) (gjallarhorn:current{alertname="MinioFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="MinioFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="MinioFull"} and <<fired>>)),"alert_id","/","job")
+        or gjallarhorn:current{alertname="MinioFull"} and on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes))
+      annotations:
+        condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="MinioFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   NodeHostnameMismatch:
     set: essential
     file: node
@@ -2077,38 +1045,12 @@ alerts:
     - severity: warning
       wait: 1800
       observed: |-
-        label_replace(label_join(
-          max by (cluster, node) (quorum_kubernetes_node_mismatch)
-          unless on (cluster, node) (quorum_kubernetes_node_matches == 1 unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-          # A member whose Kubernetes does not run cannot register.
-          unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
-          # NodeHostnameMismatch says to give the host this name back.
-          unless on (node) (node_conformity_info and on (job, instance) node_conformity_ok{check="hostname_node"} == 0)
-          # Once the alert fires, this keeps it firing.
-          or on (cluster, node) (
-            max by (cluster, node) (quorum_kubernetes_node_matches unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-          )
-          and on (cluster, node) (
-            gjallarhorn:alert:open{alertname="NodeListMismatch",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="NodeListMismatch",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="NodeListMismatch",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster", "node"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="NodeListMismatch",severity="warning"}
-          and on (cluster, node) (
-            quorum_kubernetes_node_matches == 1 unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="NodeListMismatch",severity="warning"}
-          and on (cluster) (quorum_kubernetes_node_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-          unless on (cluster, node) (quorum_kubernetes_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}),
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(cluster,node) (quorum_kubernetes_node_mismatch)
+        unless on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+        unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
+        unless on(node) (node_conformity_info and on(job,instance) node_conformity_ok{check="hostname_node"} == 0)
+        or on(cluster,node) (max by(cluster,node) (quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster,node) (gjallarhorn:current{alertname="NodeListMismatch"} >= <<for_seconds>> or gjallarhorn:current{alertname="NodeListMismatch"} and on(alert_id) (gjallarhorn:alert:open{alertname="NodeListMismatch"} and <<fired>>)),"alert_id","/","cluster","node")
+        or gjallarhorn:current{alertname="NodeListMismatch"} and on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
   NodeMachineIdDuplicate:
     set: optional
     file: node
@@ -2137,37 +1079,12 @@ alerts:
     - severity: warning
       wait: 720
       observed: |-
-        label_replace(label_join(
-          label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
-          # These have other alerts.
-          unless on (cluster, node) quorum_kubernetes_node_mismatch
-          unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
-          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
-          # Once the alert fires, this keeps it firing.
-          or on (cluster, node) (
-            label_replace(max by (cluster, node) (quorum_kubernetes_node_ready) == 0, "instance", "$1", "node", "(.+)")
-          )
-          and on (cluster, node) (
-            gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="NodeNotReady",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster", "node"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
-          and on (cluster, node) (
-            quorum_kubernetes_node_ready
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="NodeNotReady",severity="warning"}
-          and on (cluster) (quorum_kubernetes_node_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-          unless on (cluster, node) (quorum_kubernetes_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}),
-          "alert_state", "removed", "", ""
-        )
+        label_join(label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")
+        unless on(cluster,node) quorum_kubernetes_node_mismatch
+        unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
+        unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
+        or on(cluster,node) (label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) (gjallarhorn:current{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:current{alertname="NodeNotReady"} and on(alert_id) (gjallarhorn:alert:open{alertname="NodeNotReady"} and <<fired>>)),"alert_id","/","cluster","node")
+        or gjallarhorn:current{alertname="NodeNotReady"} and on(cluster,node) (quorum_kubernetes_node_ready)
   NodeRoleLabelWrong:
     set: essential
     file: microk8s
@@ -2197,34 +1114,11 @@ alerts:
     - severity: warning
       wait: 120
       observed: |-
-        label_replace(label_join(
-          quorum_peer_up == 0
-          and on (cluster, peer)
-          max by (cluster, peer) (quorum_peer_up) == 1
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, cluster, peer) (
-            quorum_peer_up == 0
-          )
-          and on (job, instance, cluster, peer) (
-            gjallarhorn:alert:open{alertname="PartialPartition",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="PartialPartition",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="PartialPartition",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "cluster", "peer"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PartialPartition",severity="warning"}
-          and on (job, instance, cluster, peer) (
-            quorum_peer_up
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PartialPartition",severity="warning"}
-          and on (job, instance) quorum_peer_up,
-          "alert_state", "removed", "", ""
-        )
+        label_join(quorum_peer_up == 0
+        and on(cluster,peer)
+        max by(cluster,peer) (quorum_peer_up) == 1
+        or on(job,instance,cluster,peer) (quorum_peer_up == 0) and on(job,instance,cluster,peer) (gjallarhorn:current{alertname="PartialPartition"} >= <<for_seconds>> or gjallarhorn:current{alertname="PartialPartition"} and on(alert_id) (gjallarhorn:alert:open{alertname="PartialPartition"} and <<fired>>)),"alert_id","/","job","instance","cluster","peer")
+        or gjallarhorn:current{alertname="PartialPartition"} and on(job,instance,cluster,peer) (quorum_peer_up)
   PiClockBelowRequested:
     set: optional
     file: pi
@@ -2244,23 +1138,11 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          floor(
-            100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"})
-            / on (job, instance)
-            max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})
-          ) < <<percent>>,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiClockBelowRequested",severity="warning"}
-          and on (job, instance) (
-            rpi_clock_measured_hertz{clock="arm"}
-            and on (job, instance) rpi_clock_requested_hertz{clock="arm"}
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(floor(100 * max by(job,instance) (rpi_clock_measured_hertz{clock="arm"}) / on(job,instance) max by(job,instance) (rpi_clock_requested_hertz{clock="arm"})) < <<percent>>,"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="PiClockBelowRequested"} and on(job,instance) (rpi_clock_measured_hertz{clock="arm"}
+        and on(job,instance) rpi_clock_requested_hertz{clock="arm"})
+      annotations:
+        condition: floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="PiClockBelowRequested",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   PiFanGone:
     set: optional
     file: pi
@@ -2296,29 +1178,12 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>> - 3
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="PiHot",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="PiHot",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="PiHot",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiHot",severity="warning"}
-          and on (job, instance) (
-            max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>
+        or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>> - 3) and on(job,instance) (gjallarhorn:current{alertname="PiHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiHot"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="PiHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
       annotations:
-        summary: '{{ stripPort $labels.instance }}: CPU at {{ printf "%.0f" $value }} °C for <<for_words>>, throttles from 80 °C. Check fan and dust'
+        condition: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>{{range printf `gjallarhorn:no_data{alertname="PiHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        summary: '{{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C for <<for_words>>, throttles from 80 °C. Check fan and dust'
   PiPsuWeak:
     set: optional
     file: pi
@@ -2352,25 +1217,10 @@ alerts:
     - severity: info
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiRtcCellLow",severity="info"}
-          and on (job, instance) (
-            rpi_rtc_battery_volts > 0.5
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiRtcCellLow",severity="info"}
-          and on (job, instance) (
-            rpi_rtc_battery_volts <= 0.5
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>,"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="PiRtcCellLow"} and on(job,instance) (rpi_rtc_battery_volts > 0.5)
+      annotations:
+        condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>{{range printf `gjallarhorn:no_data{alertname="PiRtcCellLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   PiSamplerStale:
     set: optional
     file: pi
@@ -2391,21 +1241,10 @@ alerts:
     - severity: warning
       wait: 60
       observed: |-
-        label_replace(label_join(
-          max by (job, instance, role, source) (
-            timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
-            - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
-          ) > <<seconds>>,
-          "alert_id", "/", "job", "instance", "role", "source"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiSamplerStale",severity="warning"}
-          and on (job, instance, role, source) (
-            gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(job,instance,role,source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > <<seconds>>,"alert_id","/","job","instance","role","source")
+        or gjallarhorn:current{alertname="PiSamplerStale"} and on(job,instance,role,source) (gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
+      annotations:
+        condition: max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="PiSamplerStale",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   PiSensorLost:
     set: optional
     file: pi
@@ -2421,28 +1260,10 @@ alerts:
     - severity: info
       wait: 900
       observed: |-
-        label_replace(label_join(
-          rpi_throttle_active{condition="soft_temperature_limit"} == 1
-          unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            rpi_throttle_active{condition="soft_temperature_limit"} == 1
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="PiSoftTempLimit",severity="info"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="PiSoftTempLimit",severity="info"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="PiSoftTempLimit",severity="info"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiSoftTempLimit",severity="info"}
-          and on (job, instance) (
-            rpi_throttle_active{condition="soft_temperature_limit"}
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(rpi_throttle_active{condition="soft_temperature_limit"} == 1
+        unless on(job,instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
+        or on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1) and on(job,instance) (gjallarhorn:current{alertname="PiSoftTempLimit"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiSoftTempLimit"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSoftTempLimit"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="PiSoftTempLimit"} and on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"})
   PiSupplyLow:
     set: optional
     file: pi
@@ -2462,28 +1283,11 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          max_over_time(rpi_supply_volts[5m]) < <<volts>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            rpi_supply_volts < <<volts>> + 0.05
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="PiSupplyLow",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="PiSupplyLow",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="PiSupplyLow",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiSupplyLow",severity="warning"}
-          and on (job, instance) (
-            rpi_supply_volts
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max_over_time(rpi_supply_volts[5m]) < <<volts>>
+        or on(job,instance) (rpi_supply_volts < <<volts>> + 0.05) and on(job,instance) (gjallarhorn:current{alertname="PiSupplyLow"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiSupplyLow"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSupplyLow"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="PiSupplyLow"} and on(job,instance) (rpi_supply_volts)
       annotations:
+        condition: max_over_time(rpi_supply_volts[5m]) < <<volts>>{{range printf `gjallarhorn:no_data{alertname="PiSupplyLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
         description: The board has had less than <<volts>> V for <<for_words>>, 5 V is normal. Some boards already slow down at 4.75 V.
   PiThrottled:
     set: essential
@@ -2493,47 +1297,10 @@ alerts:
     - severity: warning
       wait: 120
       observed: |-
-        label_replace(label_join(
-          max by (job, instance) (
-            max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])
-            or rpi_throttle_active{condition=~"throttled|frequency_capped"}
-            or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on (job, instance) (
-              rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}
-              or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80
-            )
-          ) == 1,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"} < 300
-          and (
-            gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="PiThrottled",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"} and <<fired>>
-          )
-          and on (job, instance) (
-            rpi_throttle_active{condition=~"throttled|frequency_capped"}
-            and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
-            # What the soft limit means is only known with the board's model and its temperature.
-            unless on (job, instance) (
-              rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
-            )
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiThrottled",severity="warning"}
-          and on (job, instance) (
-            rpi_throttle_active{condition=~"throttled|frequency_capped"}
-            and on (job, instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
-            # What the soft limit means is only known with the board's model and its temperature.
-            unless on (job, instance) (
-              rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!=""} and on (job, instance) max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
-            )
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(job,instance) (max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s]) or rpi_throttle_active{condition=~"throttled|frequency_capped"} or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on(job,instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80)) == 1,"alert_id","/","job","instance")
+        or (label_replace((gjallarhorn:current{alertname="PiThrottled"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiThrottled"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiThrottled"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 300,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="PiThrottled"}) and on(job,instance) (rpi_throttle_active{condition=~"throttled|frequency_capped"}
+        and on(job,instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
+        unless on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on(job,instance) (rpi_board_info{soc!=""} and on(job,instance) max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
   PiTooHot:
     set: essential
     file: pi
@@ -2555,41 +1322,11 @@ alerts:
     - severity: warning
       wait: 60
       observed: |-
-        label_replace(label_join(
-          max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on (job, instance) (
-            min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
-            or on (job, instance)
-            group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
-            or on (job, instance)
-            group by (job, instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-            >= on (job, instance) (
-              min by (job, instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1
-              or on (job, instance)
-              group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
-              or on (job, instance)
-              group by (job, instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>
-            ) - 3
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="PiTooHot",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="PiTooHot",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="PiTooHot",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiTooHot",severity="warning"}
-          and on (job, instance) (
-            max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+        >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>)
+        or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+        >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>) - 3) and on(job,instance) (gjallarhorn:current{alertname="PiTooHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiTooHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiTooHot"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="PiTooHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
   PiUnderVoltage:
     set: essential
     file: pi
@@ -2598,36 +1335,12 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
-          or
-          0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"} < 300
-          and (
-            gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="PiUnderVoltage",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"} and <<fired>>
-          )
-          and on (job, instance) (
-            rpi_throttle_events_total{condition="under_voltage"}
-            and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
-            or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="PiUnderVoltage",severity="warning"}
-          and on (job, instance) (
-            rpi_throttle_events_total{condition="under_voltage"}
-            and on (job, instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
-            or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+        or
+        0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0,"alert_id","/","job","instance")
+        or (label_replace((gjallarhorn:current{alertname="PiUnderVoltage"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiUnderVoltage"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiUnderVoltage"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="PiUnderVoltage"}) and on(job,instance) (rpi_throttle_events_total{condition="under_voltage"}
+        and on(job,instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
+        or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total)
   PiUnderVoltageSinceBoot:
     set: optional
     file: pi
@@ -2651,70 +1364,13 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (
-            quorum_margin
-            unless on (job, instance) (
-              gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-            )
-          ) < 0
-          or on (cluster)
-          max by (cluster) (
-            quorum_leader_confirmed
-            unless on (job, instance) (
-              gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-            )
-          ) == 0
-          # Of several clusters with this name, the worst.
-          or on (cluster)
-          min by (cluster) (
-            max by (cluster, fingerprint) (
-              quorum_margin * on (job, instance) group_left (fingerprint) topk by (job, instance) (1, quorum_certificate_info)
-              unless on (job, instance) (
-                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-              )
-            )
-            and on (cluster, fingerprint) (
-              count by (cluster, fingerprint) (group by (cluster, fingerprint, instance) (
-                quorum_certificate_info
-                or last_over_time(quorum_certificate_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_certificate_info)
-              )) > 1
-              or quorum_certificate_info and on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-            )
-          ) < 0,
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="QuorumLost",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"} and <<fired>>
-          )
-          and on (cluster) (
-            quorum_margin and on (cluster) quorum_leader_confirmed
-            unless on (job, instance) (
-              gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-            )
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="QuorumLost",severity="critical"}
-          and on (cluster) (
-            quorum_margin and on (cluster) quorum_leader_confirmed
-            unless on (job, instance) (
-              gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-            )
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster) (quorum_margin unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
+        or on(cluster)
+        max by(cluster) (quorum_leader_confirmed unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0
+        or on(cluster)
+        min by(cluster) (max by(cluster,fingerprint) (quorum_margin * on(job,instance) group_left(fingerprint) topk by(job,instance) (1,quorum_certificate_info) unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) and on(cluster,fingerprint) (gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
+        or (label_replace((gjallarhorn:current{alertname="QuorumLost"} >= <<for_seconds>> or gjallarhorn:current{alertname="QuorumLost"} and on(alert_id) (gjallarhorn:alert:open{alertname="QuorumLost"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="QuorumLost"}) and on(cluster) (quorum_margin and on(cluster) quorum_leader_confirmed
+        unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
   QuorumNoTolerance:
     set: essential
     file: quorum
@@ -2722,39 +1378,10 @@ alerts:
     - severity: critical
       wait: 600
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (quorum_failures_tolerable) == 0
-          and on (cluster)
-          max by (cluster) (quorum_voters) >= 3,
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="QuorumNoTolerance",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"} and <<fired>>
-          )
-          and on (cluster) (
-            quorum_failures_tolerable > 0
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"}
-          and on (cluster) (
-            quorum_failures_tolerable > 0
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="QuorumNoTolerance",severity="critical"}
-          and on (cluster) (
-            max by (cluster) (quorum_voters) < 3
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(cluster) (quorum_failures_tolerable) == 0
+        and on(cluster)
+        max by(cluster) (quorum_voters) >= 3,"alert_id","/","cluster")
+        or (label_replace((gjallarhorn:current{alertname="QuorumNoTolerance"} >= <<for_seconds>> or gjallarhorn:current{alertname="QuorumNoTolerance"} and on(alert_id) (gjallarhorn:alert:open{alertname="QuorumNoTolerance"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"}) and on(cluster) (quorum_failures_tolerable > 0)
   RemovedNodeRunning:
     set: optional
     file: quorum
@@ -2786,31 +1413,11 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          max by (job, instance) (
-            gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            last_over_time(gjallarhorn:alert:value{alertname="RouterDeadLetters",severity="warning"}[1d])
-            and on (job, instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="RouterDeadLetters",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="RouterDeadLetters",severity="warning"}
-          and on (job, instance) (
-            gjallarhorn_router_dead_letters_total
-            and on (job, instance) gjallarhorn_router_dead_letters_total offset 15m
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(job,instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
+        or on(job,instance) (last_over_time(gjallarhorn:alert:value{alertname="RouterDeadLetters"}[1d])
+        and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) (gjallarhorn:current{alertname="RouterDeadLetters"} >= <<for_seconds>> or gjallarhorn:current{alertname="RouterDeadLetters"} and on(alert_id) (gjallarhorn:alert:open{alertname="RouterDeadLetters"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="RouterDeadLetters"} and on(job,instance) (gjallarhorn_router_dead_letters_total
+        and on(job,instance) gjallarhorn_router_dead_letters_total offset 15m)
   RouterDown:
     set: essential
     file: watching
@@ -2847,24 +1454,10 @@ alerts:
     - severity: warning
       wait: 60
       observed: |-
-        label_replace(label_join(
-          max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>,
-          "alert_id", "/", "job", "instance", "target"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="RouterOldestUndelivered",severity="warning"}
-          and on (job, instance, target) (
-            gjallarhorn_router_oldest_undelivered_seconds
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="RouterOldestUndelivered",severity="warning"}
-          and on (job, instance) gjallarhorn_router_journal_up
-          unless on (job, instance, target) gjallarhorn_router_target_up,
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(job,instance,target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>,"alert_id","/","job","instance","target")
+        or gjallarhorn:current{alertname="RouterOldestUndelivered"} and on(job,instance,target) (gjallarhorn_router_oldest_undelivered_seconds)
+      annotations:
+        condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="RouterOldestUndelivered",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   RouterTargetDown:
     set: essential
     file: watching
@@ -2887,33 +1480,10 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0
-          unless on (job) up{job=~"kubelet|apiserver"} == 1
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance) (
-            up == 0
-          )
-          and on (job, instance) (
-            gjallarhorn:alert:open{alertname="ScrapeFailing",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ScrapeFailing",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ScrapeFailing",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ScrapeFailing",severity="warning"}
-          and on (job, instance) (
-            up
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ScrapeFailing",severity="warning"}
-          and on () up,
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(job,instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0
+        unless on(job) up{job=~"kubelet|apiserver"} == 1
+        or on(job,instance) (up == 0) and on(job,instance) (gjallarhorn:current{alertname="ScrapeFailing"} >= <<for_seconds>> or gjallarhorn:current{alertname="ScrapeFailing"} and on(alert_id) (gjallarhorn:alert:open{alertname="ScrapeFailing"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="ScrapeFailing"} and on(job,instance) (up)
       annotations:
         description: Prometheus has had no metrics from this target for <<for_words>>.
   SealedSecretFailed:
@@ -2931,45 +1501,17 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          sum by (job, instance, cluster) (max by (job, instance, cluster, role, node) (quorum_members or quorum_worker_info)) == 1
-          and on (job, instance) quorum_members
-          and on (cluster) count by (cluster) (group by (cluster, node) (quorum_own_member_info)) > 1
-          or
-          count by (cluster) (
-            count by (cluster, fingerprint) (group by (cluster, fingerprint, instance) (
-              quorum_certificate_info
-              or last_over_time(quorum_certificate_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_certificate_info)
-            )) > 1
-          ) > 1
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, cluster) (
-            sum by (job, instance, cluster) (max by (job, instance, cluster, role, node) (quorum_members or quorum_worker_info)) == 1
-            and on (job, instance) quorum_members
-            and on (cluster) (last_over_time(quorum_own_member_info[1d]) unless on (job, instance) (quorum_view_authority or quorum_members))
-          )
-          and on (job, instance, cluster) (
-            gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="SeparateCluster",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}
-          and on (job, instance, cluster) (
-            quorum_members and on (job, instance) quorum_own_member_info
-            or quorum_worker_info
-            or group by (cluster) (quorum_certificate_info)
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}
-          and on (job, instance) (quorum_members unless on (job, instance, cluster) gjallarhorn:alert:open{alertname="SeparateCluster",severity="warning"}),
-          "alert_state", "removed", "", ""
-        )
+        label_join(sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
+        and on(job,instance) quorum_members
+        and on(cluster) count by(cluster) (group by(cluster,node) (quorum_own_member_info)) > 1
+        or
+        count by(cluster) (gjallarhorn:term:clusters) > 1
+        or on(job,instance,cluster) (sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
+        and on(job,instance) quorum_members
+        and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) (gjallarhorn:current{alertname="SeparateCluster"} >= <<for_seconds>> or gjallarhorn:current{alertname="SeparateCluster"} and on(alert_id) (gjallarhorn:alert:open{alertname="SeparateCluster"} and <<fired>>)),"alert_id","/","job","instance","cluster")
+        or gjallarhorn:current{alertname="SeparateCluster"} and on(job,instance,cluster) (quorum_members and on(job,instance) quorum_own_member_info
+        or quorum_worker_info
+        or group by(cluster) (quorum_certificate_info))
   SeriesLeftOut:
     set: essential
     file: watching
@@ -2995,65 +1537,14 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          (max by (job, instance, serial) (smart_disk_errors_new{kind="cable"}) >= <<errors>>)
-          * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
-          * on (instance, serial) group_left (pool, vdev) (
-            topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-              zfs_disk_info{serial!=""}
-              or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-              * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-            ))
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          * on (instance, serial) group_left (told_by) (
-            label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) zfs_vdev_damaged == 1,
-              "told_by", "zfs_state", "", ""
-            )
-            or on (instance, serial) label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},
-              "told_by", "zfs_errors", "", ""
-            )
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, serial) (
-            max by (job, instance, serial) (smart_disk_errors_new{kind="cable"}) > 0
-          )
-          and on (job, instance, serial) (
-            gjallarhorn:alert:open{alertname="SmartCableErrors",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="SmartCableErrors",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="SmartCableErrors",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "serial"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartCableErrors",severity="warning"}
-          and on (job, instance, serial) (
-            max by (job, instance, serial) (smart_disk_errors_new{kind="cable"}) and on (job, instance, serial) smart_disk_info
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartCableErrors",severity="warning"}
-          and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-          unless on (job, instance, serial) smart_disk_info
-          unless on (job, instance, serial) smart_disk_state,
-          "alert_state", "removed", "", ""
-        )
+        label_join((max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) >= <<errors>>)
+        * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
+        * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
+        unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
+        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartCableErrors"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartCableErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartCableErrors"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or gjallarhorn:current{alertname="SmartCableErrors"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) and on(job,instance,serial) smart_disk_info)
+      annotations:
+        condition: smart_disk_errors_new{kind="cable"} >= <<errors>>{{range printf `gjallarhorn:no_data{alertname="SmartCableErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   SmartDiskFailing:
     set: essential
     file: smart
@@ -3062,69 +1553,12 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          (smart_disk_failing == 1)
-          * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
-          * on (instance, serial) group_left (pool, vdev) (
-            topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-              zfs_disk_info{serial!=""}
-              or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-              * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-            ))
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          * on (instance, serial) group_left (told_by) (
-            label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) zfs_vdev_damaged == 1,
-              "told_by", "zfs_state", "", ""
-            )
-            or on (instance, serial) label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},
-              "told_by", "zfs_errors", "", ""
-            )
-            or on (instance, serial) label_replace(
-              group by (instance, serial) (smart_disk_info and on (serial) ALERTS{alertname="DiskFailing",alertstate="firing"}),
-              "told_by", "smartctl_exporter", "", ""
-            )
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, serial) (
-            smart_disk_failing == 1
-          )
-          and on (job, instance, serial) (
-            gjallarhorn:alert:open{alertname="SmartDiskFailing",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="SmartDiskFailing",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="SmartDiskFailing",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "serial"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartDiskFailing",severity="warning"}
-          and on (job, instance, serial) (
-            smart_disk_failing == 0 and on (job, instance, serial) smart_disk_info
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartDiskFailing",severity="warning"}
-          and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-          unless on (job, instance, serial) smart_disk_info
-          unless on (job, instance, serial) smart_disk_state,
-          "alert_state", "removed", "", ""
-        )
+        label_join((smart_disk_failing == 1)
+        * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
+        * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
+        unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
+        or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartDiskFailing"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartDiskFailing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartDiskFailing"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or gjallarhorn:current{alertname="SmartDiskFailing"} and on(job,instance,serial) (smart_disk_failing == 0 and on(job,instance,serial) smart_disk_info)
   SmartDiskHot:
     set: essential
     file: smart
@@ -3156,50 +1590,16 @@ alerts:
     - severity: warning
       wait: 1500
       observed: |-
-        label_replace(label_join(
-          (
-            smart_disk_temperature_celsius > <<celsius>>
-            or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on (job, instance, serial) smart_disk_info{medium="hdd"}
-            or smart_disk_temperature_celsius and on (job, instance, serial) smart_disk_problem{problem="temperature"}
-          )
-          * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
-          * on (instance, serial) group_left (pool, vdev) (
-            topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-              zfs_disk_info{serial!=""}
-              or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-              * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-            ))
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, serial) (
-            smart_disk_temperature_celsius > <<celsius>> - 3
-            or smart_disk_temperature_celsius > <<hard_disk_celsius>> - 3 and on (job, instance, serial) smart_disk_info{medium="hdd"}
-          )
-          and on (job, instance, serial) (
-            gjallarhorn:alert:open{alertname="SmartDiskHot",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="SmartDiskHot",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="SmartDiskHot",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "serial"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartDiskHot",severity="warning"}
-          and on (job, instance, serial) (
-            smart_disk_temperature_celsius and on (job, instance, serial) smart_disk_info
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartDiskHot",severity="warning"}
-          and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-          unless on (job, instance, serial) smart_disk_info
-          unless on (job, instance, serial) smart_disk_state,
-          "alert_state", "removed", "", ""
-        )
+        label_join((smart_disk_temperature_celsius > <<celsius>> or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on(job,instance,serial) smart_disk_info{medium="hdd"} or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
+        * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
+        or on(job,instance,serial) (smart_disk_temperature_celsius > <<celsius>> - 3
+        or smart_disk_temperature_celsius > <<hard_disk_celsius>> - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartDiskHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartDiskHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartDiskHot"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or gjallarhorn:current{alertname="SmartDiskHot"} and on(job,instance,serial) (smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
       annotations:
-        description: 'For <<for_words>> the disk has been near or outside the limit of its temperature. That shortens its life.{{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }} {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev) }} ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }}'
+        condition: smart_disk_temperature_celsius > <<celsius>> or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on (job, instance, serial) smart_disk_info{medium="hdd"}{{range printf `gjallarhorn:no_data{alertname="SmartDiskHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        description: |-
+          For <<for_words>> the disk has been near or outside the limit of its temperature. That shortens its life.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
+          {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
   SmartDiskWorn:
     set: essential
     file: smart
@@ -3219,34 +1619,11 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          (round(100 * smart_disk_wear_ratio) >= <<percent>>)
-          * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
-          * on (instance, serial) group_left (pool, vdev) (
-            topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-              zfs_disk_info{serial!=""}
-              or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-              * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-            ))
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          ),
-          "alert_id", "/", "job", "instance", "serial"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartDiskWorn",severity="warning"}
-          and on (job, instance, serial) (
-            smart_disk_wear_ratio and on (job, instance, serial) smart_disk_info
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartDiskWorn",severity="warning"}
-          and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-          unless on (job, instance, serial) smart_disk_info
-          unless on (job, instance, serial) smart_disk_state,
-          "alert_state", "removed", "", ""
-        )
+        label_join((round(100 * smart_disk_wear_ratio) >= <<percent>>)
+        * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+        or gjallarhorn:current{alertname="SmartDiskWorn"} and on(job,instance,serial) (smart_disk_wear_ratio and on(job,instance,serial) smart_disk_info)
+      annotations:
+        condition: 100 * smart_disk_wear_ratio >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="SmartDiskWorn",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   SmartErrorsGrowing:
     set: essential
     file: smart
@@ -3255,69 +1632,12 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          (max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"}) > 0)
-          * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
-          * on (instance, serial) group_left (pool, vdev) (
-            topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-              zfs_disk_info{serial!=""}
-              or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-              * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-            ))
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          * on (instance, serial) group_left (told_by) (
-            label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) zfs_vdev_damaged == 1,
-              "told_by", "zfs_state", "", ""
-            )
-            or on (instance, serial) label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},
-              "told_by", "zfs_errors", "", ""
-            )
-            or on (instance, serial) label_replace(
-              group by (instance, serial) (smart_disk_info and on (serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"}),
-              "told_by", "smartctl_exporter", "", ""
-            )
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, serial) (
-            max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"}) > 0
-          )
-          and on (job, instance, serial) (
-            gjallarhorn:alert:open{alertname="SmartErrorsGrowing",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="SmartErrorsGrowing",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="SmartErrorsGrowing",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "serial"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartErrorsGrowing",severity="warning"}
-          and on (job, instance, serial) (
-            max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"}) and on (job, instance, serial) smart_disk_info
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartErrorsGrowing",severity="warning"}
-          and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-          unless on (job, instance, serial) smart_disk_info
-          unless on (job, instance, serial) smart_disk_state,
-          "alert_state", "removed", "", ""
-        )
+        label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0)
+        * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
+        * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
+        unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
+        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartErrorsGrowing"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartErrorsGrowing"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
   SmartReadingOld:
     set: essential
     file: smart
@@ -3347,60 +1667,13 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          (
-            (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) and on (job, instance, serial) smart_disk_state{state="failed"}
-            or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > <<idle_days>> * 86400 and on (job, instance, serial) smart_disk_state{state="idle"}
-            or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > <<asleep_days>> * 86400 and on (job, instance, serial) smart_disk_state{state="asleep"}
-          )
-          * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
-          * on (instance, serial) group_left (pool, vdev) (
-            topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-              zfs_disk_info{serial!=""}
-              or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-              * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-            ))
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          )
-          * on (instance, serial) group_left (told_by) (
-            label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) zfs_vdev_damaged == 1,
-              "told_by", "zfs_state", "", ""
-            )
-            or on (instance, serial) label_replace(
-              topk by (instance, serial) (1, group by (instance, serial, pool, vdev) (
-                zfs_disk_info{serial!=""}
-                or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
-                * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
-              ))
-              and on (instance, pool, vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},
-              "told_by", "zfs_errors", "", ""
-            )
-            or on (instance, serial) group by (instance, serial) (smart_disk_info)
-          ),
-          "alert_id", "/", "job", "instance", "serial"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartReadingOld",severity="warning"}
-          and on (job, instance, serial) (
-            time() - smart_disk_read_timestamp_seconds < 86400
-            and on (job, instance, serial) smart_disk_state{state!="failed"} and on (job, instance, serial) smart_disk_info
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SmartReadingOld",severity="warning"}
-          and on (job, instance) gjallarhorn_source_up{role="smart",source="timer"} == 1
-          unless on (job, instance, serial) smart_disk_info
-          unless on (job, instance, serial) smart_disk_state,
-          "alert_state", "removed", "", ""
-        )
+        label_join(((time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) and on(job,instance,serial) smart_disk_state{state="failed"} or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > <<idle_days>> * 86400 and on(job,instance,serial) smart_disk_state{state="idle"} or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > <<asleep_days>> * 86400 and on(job,instance,serial) smart_disk_state{state="asleep"})
+        * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
+        * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info),"alert_id","/","job","instance","serial")
+        or gjallarhorn:current{alertname="SmartReadingOld"} and on(job,instance,serial) (time() - smart_disk_read_timestamp_seconds < 86400
+        and on(job,instance,serial) smart_disk_state{state!="failed"} and on(job,instance,serial) smart_disk_info)
+      annotations:
+        condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > <<idle_days>> * 86400{{range printf `gjallarhorn:no_data{alertname="SmartReadingOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   SourceBlocked:
     set: essential
     file: watching
@@ -3421,71 +1694,21 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_replace(label_join(
-          max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, role, source) (
-            gjallarhorn_source_blocked_seconds{role="zfs"} > 0
-          )
-          and on (job, instance, role, source) (
-            gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "role", "source"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"}
-          and on (job, instance, role, source) (
-            gjallarhorn_source_blocked_seconds
-            and on (job, instance, role, source, item) gjallarhorn_source_up
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, role, source) (
-            gjallarhorn_source_blocked_seconds
-            unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
+        or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) (gjallarhorn:current{alertname="SourceBlocked",severity="critical"} >= <<for_seconds>> or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"} and <<fired>>)),"alert_id","/","job","instance","role","source")
+        or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
+        and on(job,instance,role,source,item) gjallarhorn_source_up)
+      annotations:
+        condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
     - severity: warning
       wait: 60
       observed: |-
-        label_replace(label_join(
-          max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, role, source) (
-            gjallarhorn_source_blocked_seconds{role!="zfs"} > 0
-          )
-          and on (job, instance, role, source) (
-            gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "role", "source"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"}
-          and on (job, instance, role, source) (
-            gjallarhorn_source_blocked_seconds
-            and on (job, instance, role, source, item) gjallarhorn_source_up
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, role, source) (
-            gjallarhorn_source_blocked_seconds
-            unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
+        or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) (gjallarhorn:current{alertname="SourceBlocked",severity="warning"} >= <<for_seconds>> or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"} and <<fired>>)),"alert_id","/","job","instance","role","source")
+        or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
+        and on(job,instance,role,source,item) gjallarhorn_source_up)
+      annotations:
+        condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   SourceLost:
     set: essential
     file: watching
@@ -3521,51 +1744,14 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          max by (job, instance, role, source) (
-            (
-              time() - gjallarhorn_source_last_success_timestamp_seconds
-              > <<seconds>> + <<missed_reads>> * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)
-            )
-            or
-            (
-              gjallarhorn_source_up == 0
-              unless gjallarhorn_source_last_success_timestamp_seconds
-              unless on (job, instance, role, source, item)
-              gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
-              unless on (job, instance, role, source, item) (
-                gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1
-                and on (job, instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1
-              )
-            )
-          )
-          and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
-          unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"},
-          "alert_id", "/", "job", "instance", "role", "source"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SourceStale",severity="warning"}
-          and on (job, instance, role, source) (
-            (
-              gjallarhorn_source_up == 1
-              or time() - gjallarhorn_source_last_success_timestamp_seconds <= <<seconds>>
-            )
-            and on (job, instance, role) gjallarhorn_role_expected == 1
-            # After a restart of the exporter, every item has to be tried first.
-            unless on (job, instance, role, source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up)
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="SourceStale",severity="warning"}
-          and on (job, instance) gjallarhorn_build_info
-          unless on (job, instance, role, source) (
-            gjallarhorn_source_blocked_seconds
-            unless on (job, instance, role, source, item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(job,instance,role,source) ((time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> + <<missed_reads>> * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)) or (gjallarhorn_source_up == 0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1 unless on(job,instance,role,source,item) (gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1 and on(job,instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1)))
+        and on(job,instance,role) gjallarhorn_role_expected{role!="backup"} == 1
+        unless on(job,instance,role,source) gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")
+        or gjallarhorn:current{alertname="SourceStale"} and on(job,instance,role,source) ((gjallarhorn_source_up == 1 or time() - gjallarhorn_source_last_success_timestamp_seconds <= <<seconds>>)
+        and on(job,instance,role) gjallarhorn_role_expected == 1
+        unless on(job,instance,role,source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+      annotations:
+        condition: time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> or gjallarhorn_source_up == 0{{range printf `gjallarhorn:no_data{alertname="SourceStale",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   SplitView:
     set: optional
     file: quorum
@@ -3607,20 +1793,12 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          quorum_store_free_bytes < <<mebibytes>> * 2^20
-          or
-          quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes,
-          "alert_id", "/", "job", "instance"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="StoreDiskLow",severity="warning"}
-          and on (job, instance) (
-            quorum_store_free_bytes and quorum_store_size_bytes
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(quorum_store_free_bytes < <<mebibytes>> * 2^20
+        or
+        quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes,"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="StoreDiskLow"} and on(job,instance) (quorum_store_free_bytes and quorum_store_size_bytes)
+      annotations:
+        condition: quorum_store_free_bytes < <<mebibytes>> * 2^20 or quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes{{range printf `gjallarhorn:no_data{alertname="StoreDiskLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   StoreFrozen:
     set: essential
     file: quorum
@@ -3628,100 +1806,12 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (
-            label_replace(
-              quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
-              or
-              idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
-              "node", "$1", "instance", "([^:]+).*"
-            )
-            unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-            unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
-            unless on (job, instance) (
-              gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-              and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-            )
-          ) == 0
-          and on (cluster)
-          max by (cluster) (quorum_leader_confirmed) == 1
-          # Nothing writes because Kubernetes does not run, which KubernetesDown reports.
-          unless on (cluster) (
-            max by (cluster) (quorum_api_server_ready unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) == 0
-            and on (cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}
-            and on (cluster) max by (cluster) (quorum_margin unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}) >= 0
-            unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (cluster) (
-            max by (cluster) (
-              label_replace(
-                quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
-                or
-                idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
-                "node", "$1", "instance", "([^:]+).*"
-              )
-              unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-              unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
-              unless on (job, instance) (
-                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-              )
-            ) == 0
-          )
-          and on (cluster) (
-            gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="StoreFrozen",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="StoreFrozen",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"} and <<fired>>
-          )
-          and on (cluster) (
-            max by (cluster) (
-              label_replace(
-                quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
-                or
-                idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
-                "node", "$1", "instance", "([^:]+).*"
-              )
-              unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-              unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
-              unless on (job, instance) (
-                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-              )
-            ) > 0
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="StoreFrozen",severity="critical"}
-          and on (cluster) (
-            max by (cluster) (
-              label_replace(
-                quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
-                or
-                idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
-                "node", "$1", "instance", "([^:]+).*"
-              )
-              unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-              unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
-              unless on (job, instance) (
-                gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-                and on (cluster) (last_over_time(quorum_members[1d]) unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"})
-              )
-            ) > 0
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0
+        and on(cluster)
+        max by(cluster) (quorum_leader_confirmed) == 1
+        unless on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"} and on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
+        or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) (gjallarhorn:current{alertname="StoreFrozen"} >= <<for_seconds>> or gjallarhorn:current{alertname="StoreFrozen"} and on(alert_id) (gjallarhorn:alert:open{alertname="StoreFrozen"} and <<fired>>)),"alert_id","/","cluster")
+        or (label_replace((gjallarhorn:current{alertname="StoreFrozen"} >= <<for_seconds>> or gjallarhorn:current{alertname="StoreFrozen"} and on(alert_id) (gjallarhorn:alert:open{alertname="StoreFrozen"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"}) and on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
   StoreGap:
     set: optional
     file: quorum
@@ -3787,49 +1877,12 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          100 * min by (namespace, persistentvolumeclaim) (
-            (
-              kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
-              unless kubelet_volume_stats_used_bytes == 0
-            ) < <<percent>> / 100
-            and kubelet_volume_stats_available_bytes < <<gibibytes>> * 2^30
-          )
-          unless on (namespace, persistentvolumeclaim) (
-            last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])
-            or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h])
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (namespace, persistentvolumeclaim) (
-            100 * min by (namespace, persistentvolumeclaim) (
-              (
-                kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
-                unless kubelet_volume_stats_used_bytes == 0
-              ) < 1.2 * <<percent>> / 100
-              and kubelet_volume_stats_available_bytes < 1.2 * <<gibibytes>> * 2^30
-            )
-          )
-          and on (namespace, persistentvolumeclaim) (
-            gjallarhorn:alert:open{alertname="VolumeFull",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="VolumeFull",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="VolumeFull",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "namespace", "persistentvolumeclaim"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="VolumeFull",severity="warning"}
-          and on (namespace, persistentvolumeclaim) (
-            kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="VolumeFull",severity="warning"}
-          and on () kube_pod_info
-          unless on (namespace, persistentvolumeclaim) kube_persistentvolumeclaim_info,
-          "alert_state", "removed", "", ""
-        )
+        label_join(100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < <<percent>> / 100 and kubelet_volume_stats_available_bytes < <<gibibytes>> * 2^30)
+        unless on(namespace,persistentvolumeclaim) (last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h]) or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
+        or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * <<percent>> / 100 and kubelet_volume_stats_available_bytes < 1.2 * <<gibibytes>> * 2^30)) and on(namespace,persistentvolumeclaim) (gjallarhorn:current{alertname="VolumeFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="VolumeFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="VolumeFull"} and <<fired>>)),"alert_id","/","namespace","persistentvolumeclaim")
+        or gjallarhorn:current{alertname="VolumeFull"} and on(namespace,persistentvolumeclaim) (kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
+      annotations:
+        condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < <<percent>>{{range printf `gjallarhorn:no_data{alertname="VolumeFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   VoterDown:
     set: essential
     file: quorum
@@ -3837,32 +1890,10 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (quorum_voters_online)
-          < on (cluster)
-          max by (cluster) (quorum_voters),
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="VoterDown",severity="warning"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="VoterDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="VoterDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="VoterDown",severity="warning"} and <<fired>>
-          )
-          and on (cluster) (
-            quorum_voters_online and on (cluster) quorum_voters
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="VoterDown",severity="warning"}
-          and on (cluster) (
-            quorum_voters_online and on (cluster) quorum_voters
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster) (quorum_voters_online)
+        < on(cluster)
+        max by(cluster) (quorum_voters),"alert_id","/","cluster")
+        or (label_replace((gjallarhorn:current{alertname="VoterDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterDown"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterDown"}) and on(cluster) (quorum_voters_online and on(cluster) quorum_voters)
   VoterLagging:
     set: essential
     file: quorum
@@ -3881,75 +1912,15 @@ alerts:
     - severity: warning
       wait: 300
       observed: |-
-        label_replace(label_join(
-          label_replace(
-            (quorum_store_writable == 0) - 1
-            or
-            floor(
-              max by (cluster) (
-                quorum_raft_last_index + (
-                  clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
-                  or 0 * quorum_raft_last_index
-                )
-                unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-              )
-              - on (cluster) group_right () (
-                quorum_raft_last_index + (
-                  clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
-                  or 0 * quorum_raft_last_index
-                )
-                unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
-              )
-            ) > <<entries>>
-            # The logs of different clusters cannot be compared.
-            unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""},
-            "node", "$1", "instance", "([^:]+).*"
-          )
-          unless on (job, instance) quorum_own_member_info{role=~"spare|learner"} == 1
-          unless on (cluster, node) quorum_member_info{role=~"spare|learner"} == 1
-          # The log of a member that is down falls behind too.
-          unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, cluster) (
-            last_over_time(gjallarhorn:alert:value{alertname="VoterLagging",severity="warning"}[1d]) and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
-          )
-          and on (job, instance, cluster) (
-            gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          time() - gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"} < 30
-          and (
-            gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="VoterLagging",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"} and <<fired>>
-          )
-          and on (job, instance, cluster) (
-            (quorum_store_writable and on (job, instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
-            # A log is not in step only because the others are missing.
-            unless on (cluster) (
-              count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
-              and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
-            )
-          ),
-          "alert_state", "clearing", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="VoterLagging",severity="warning"}
-          and on (job, instance, cluster) (
-            (quorum_store_writable and on (job, instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
-            # A log is not in step only because the others are missing.
-            unless on (cluster) (
-              count by (cluster) (group by (cluster, instance) (quorum_raft_last_index)) == 1
-              and count by (cluster) (group by (cluster, instance) (last_over_time(quorum_raft_last_index[1d]))) > 1
-            )
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(label_replace((quorum_store_writable == 0) - 1 or floor(max by(cluster) (gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) - on(cluster) group_right () (gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) > <<entries>> unless on(cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")
+        unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
+        unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
+        unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
+        or on(job,instance,cluster) (last_over_time(gjallarhorn:alert:value{alertname="VoterLagging"}[1d]) and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) (gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)),"alert_id","/","job","instance","cluster")
+        or (label_replace((gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterLagging"}) and on(job,instance,cluster) ((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
+        unless on(cluster) (count by(cluster) (group by(cluster,instance) (quorum_raft_last_index)) == 1 and count by(cluster) (group by(cluster,instance) (last_over_time(quorum_raft_last_index[1d]))) > 1))
+      annotations:
+        condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > <<entries>>{{range printf `gjallarhorn:no_data{alertname="VoterLagging",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   VoterNotPromoted:
     set: optional
     file: quorum
@@ -3957,30 +1928,12 @@ alerts:
     - severity: warning
       wait: 180
       observed: |-
-        label_replace(label_join(
-          max by (cluster) (quorum_members_online{role="standby"}) > 0
-          and on (cluster)
-          max by (cluster) (quorum_voters_online) < 3
-          # Once the alert fires, this keeps it firing.
-          or on (cluster) (
-            last_over_time(gjallarhorn:alert:value{alertname="VoterNotPromoted",severity="warning"}[1d])
-            and on (cluster) max by (cluster) (quorum_voters_online) < 3
-          )
-          and on (cluster) (
-            gjallarhorn:alert:open{alertname="VoterNotPromoted",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="VoterNotPromoted",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="VoterNotPromoted",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "cluster"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="VoterNotPromoted",severity="warning"}
-          and on (cluster) (
-            quorum_voters_online and on (cluster) quorum_members_online
-          ),
-          "alert_state", "healthy", "", ""
-        )
+        label_join(max by(cluster) (quorum_members_online{role="standby"}) > 0
+        and on(cluster)
+        max by(cluster) (quorum_voters_online) < 3
+        or on(cluster) (last_over_time(gjallarhorn:alert:value{alertname="VoterNotPromoted"}[1d])
+        and on(cluster) max by(cluster) (quorum_voters_online) < 3) and on(cluster) (gjallarhorn:current{alertname="VoterNotPromoted"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterNotPromoted"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterNotPromoted"} and <<fired>>)),"alert_id","/","cluster")
+        or gjallarhorn:current{alertname="VoterNotPromoted"} and on(cluster) (quorum_voters_online and on(cluster) quorum_members_online)
   Watchdog:
     set: essential
     file: watching
@@ -4007,41 +1960,11 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          max by (target) (
-            house_certificate_expiry_timestamp_seconds
-            or
-            label_replace(probe_ssl_earliest_cert_expiry, "target", "$1", "instance", "(?:https?://)?(.+)")
-          ) / 86400 - time() / 86400 < <<days>>
-          unless on (target) (
-            changes(house_certificate_expiry_timestamp_seconds[4d]) > 0
-            and house_certificate_expiry_timestamp_seconds > time()
-          ),
-          "alert_id", "/", "target"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="WebsiteCertExpiring",severity="warning"}
-          and on (target) (
-            max by (target) (
-              house_certificate_expiry_timestamp_seconds
-              or
-              label_replace(probe_ssl_earliest_cert_expiry, "target", "$1", "instance", "(?:https?://)?(.+)")
-            ) / 86400 - time() / 86400
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="WebsiteCertExpiring",severity="warning"}
-          and on () (house_probe_success or probe_success)
-          unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
-          unless on (target) max by (target) (
-            house_probe_success{layer="web"}
-            or
-            label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(gjallarhorn:term:certificate_days < <<days>>
+        unless on(target) (changes(house_certificate_expiry_timestamp_seconds[4d]) > 0 and house_certificate_expiry_timestamp_seconds > time()),"alert_id","/","target")
+        or gjallarhorn:current{alertname="WebsiteCertExpiring"} and on(target) (gjallarhorn:term:certificate_days)
+      annotations:
+        condition: house_certificate_expiry_timestamp_seconds - time() < <<days>> * 86400{{range printf `gjallarhorn:no_data{alertname="WebsiteCertExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   WebsiteDown:
     set: essential
     file: house
@@ -4049,52 +1972,11 @@ alerts:
     - severity: warning
       wait: 600
       observed: |-
-        label_replace(label_join(
-          max by (target) (
-            house_probe_success{layer="web"}
-            or
-            label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
-          ) == 0
-          unless on ()
-          min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
-          # Once the alert fires, this keeps it firing.
-          or on (target) (
-            max by (target) (
-              house_probe_success{layer="web"}
-              or
-              label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
-            ) == 0
-          )
-          and on (target) (
-            gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="WebsiteDown",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "target"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning"}
-          and on (target) (
-            max by (target) (
-              house_probe_success{layer="web"}
-              or
-              label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
-            )
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="WebsiteDown",severity="warning"}
-          and on () (house_probe_success or probe_success)
-          unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
-          unless on (target) max by (target) (
-            house_probe_success{layer="web"}
-            or
-            label_replace(probe_success{layer="web"}, "target", "$1", "instance", "(?:https?://)?(.+)")
-          ),
-          "alert_state", "removed", "", ""
-        )
+        label_join(gjallarhorn:term:websites == 0
+        unless on()
+        min(max by(layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
+        or on(target) (gjallarhorn:term:websites == 0) and on(target) (gjallarhorn:current{alertname="WebsiteDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="WebsiteDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="WebsiteDown"} and <<fired>>)),"alert_id","/","target")
+        or gjallarhorn:current{alertname="WebsiteDown"} and on(target) (gjallarhorn:term:websites)
   ZfsDataErrors:
     set: essential
     file: zfs
@@ -4136,40 +2018,14 @@ alerts:
     - severity: warning
       wait: 120
       observed: |-
-        label_replace(label_join(
-          (
-            sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
-          )
-          * on (job, instance, pool, vdev) group_left (state) (
-            topk by (job, instance, pool, vdev) (1, zfs_vdev_state{state="degraded"} == 1)
-            or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
-          )
-          > 0
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool, vdev) (
-            sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"}) > 0
-          )
-          and on (job, instance, pool, vdev) (
-            gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsDeviceErrors",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool", "vdev"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
-          and on (job, instance, pool) zfs_vdev_errors_total
-          and on (job, instance, pool) zfs_vdev_info,
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsDeviceErrors",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(((sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"})) * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}))
+        * on(job,instance,pool,vdev) group_left(state) (topk by(job,instance,pool,vdev) (1,zfs_vdev_state{state="degraded"} == 1) or on(job,instance,pool,vdev) max by(job,instance,pool,vdev) (zfs_vdev_state{state="online"} == 1))
+        > 0
+        or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
+        * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDeviceErrors"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDeviceErrors"} and <<fired>>)))
+        * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
+        or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(job,instance,pool) zfs_vdev_errors_total
+        and on(job,instance,pool) zfs_vdev_info
   ZfsDiskLagging:
     set: essential
     file: zfs-io
@@ -4192,42 +2048,20 @@ alerts:
     - severity: warning
       wait: 3000
       observed: |-
-        label_replace(label_join(
-          zfs_vdev_slowdown_ratio
-          * on (job, instance, pool, vdev) group_left (name, serial)
-          topk by (job, instance, pool, vdev) (1, zfs_disk_info) >= <<times>>
-          and on (job, instance, pool, vdev) zfs_vdev_slowdown_ratio offset 10m >= <<times>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool, vdev) (
-            zfs_vdev_slowdown_ratio
-            * on (job, instance, pool, vdev) group_left (name, serial)
-            topk by (job, instance, pool, vdev) (1, zfs_disk_info) > (1 + <<times>>) / 2
-          )
-          and on (job, instance, pool, vdev) (
-            gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsDiskLagging",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool", "vdev"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning"}
-          and on (job, instance, pool, vdev) (
-            zfs_vdev_slowdown_ratio
-            * on (job, instance, pool, vdev) group_left (name, serial)
-            topk by (job, instance, pool, vdev) (1, zfs_disk_info) < <<times>>
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="ZfsDiskLagging",severity="warning"} and on (job, instance, pool) zfs_disk_info
-          unless on (job, instance, pool, vdev) zfs_disk_info,
-          "alert_state", "removed", "", ""
-        )
+        label_join((zfs_vdev_slowdown_ratio
+        * on(job,instance,pool,vdev) group_left(name,serial)
+        topk by(job,instance,pool,vdev) (1,zfs_disk_info) >= <<times>>
+        and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= <<times>>
+        or on(job,instance,pool,vdev) (zfs_vdev_slowdown_ratio
+        * on(job,instance,pool,vdev) group_left(name,serial)
+        topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + <<times>>) / 2) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDiskLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskLagging"} and <<fired>>)))
+        * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
+        or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,alert_subject) (label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)") and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio < <<times>> unless on(alert_subject) vector(1))
+        or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,pool,vdev,alert_subject) zfs_vdev_slowdown_ratio
+        * on(job,instance,pool,vdev) group_left(name,serial)
+        topk by(job,instance,pool,vdev) (1,zfs_disk_info) < <<times>>
       annotations:
+        condition: zfs_vdev_slowdown_ratio >= <<times>>{{range printf `gjallarhorn:no_data{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
         description: This disk keeps taking at least <<times>> times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
   ZfsDiskSlow:
     set: essential
@@ -4240,39 +2074,17 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_replace(label_join(
-          (
-            zfs_vdev_slow_ios_total
-            * on (job, instance, pool, vdev) group_left (disk) topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
-          )
-          - on (job, instance, pool, vdev) group_left ()
-          min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
-          > 0
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool, vdev) (
-            last_over_time(gjallarhorn:alert:value{alertname="ZfsDiskSlow",severity="warning"}[1d])
-            and on (job, instance, pool, vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)
-          )
-          and on (job, instance, pool, vdev) (
-            gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsDiskSlow",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool", "vdev"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"}
-          and on (job, instance, pool) zfs_vdev_slow_ios_total
-          and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
-          and on (job, instance, pool) zfs_vdev_info,
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsDiskSlow",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(((zfs_vdev_slow_ios_total * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}))
+        - on(job,instance,pool,vdev) group_left()
+        min by(job,instance,pool,vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
+        > 0
+        or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (last_over_time(gjallarhorn:alert:value{alertname="ZfsDiskSlow"}[1d]))
+        and on(job,instance,pool,vdev) (label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)") and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
+        and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDiskSlow"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskSlow"} and <<fired>>)))
+        * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
+        or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(job,instance,pool) zfs_vdev_slow_ios_total
+        and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
+        and on(job,instance,pool) zfs_vdev_info
   ZfsPoolCapacity:
     set: essential
     file: zfs
@@ -4296,46 +2108,12 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          floor(100 * (
-            1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
-            or zfs_pool_allocated_bytes / zfs_pool_size_bytes
-            unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-          )) >= <<percent>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool) (
-            floor(100 * (
-              1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
-              or zfs_pool_allocated_bytes / zfs_pool_size_bytes
-              unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-            )) >= <<percent>> - 2
-          )
-          and on (job, instance, pool) (
-            gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolCapacity",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
-          and on (job, instance, pool) (
-            floor(100 * (
-              1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
-              or zfs_pool_allocated_bytes / zfs_pool_size_bytes
-              unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-            ))
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolCapacity",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(gjallarhorn:term:percent_full >= <<percent>>
+        or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 2) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolCapacity"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolCapacity"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
       annotations:
-        over: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }}, <<percent>> % full alert cleared'
+        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolCapacity",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, <<percent>> % full alert cleared'
   ZfsPoolDegraded:
     set: essential
     file: zfs
@@ -4347,37 +2125,11 @@ alerts:
     - severity: warning
       wait: 15
       observed: |-
-        label_replace(label_join(
-          zfs_pool_state{state="degraded"} == 1
-          unless on (job, instance, pool) (
-            min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0
-            unless on (job, instance, pool) zfs_pool_redundancy_remaining
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool) (
-            zfs_pool_state{state!~"online|transitioning"} == 1
-          )
-          and on (job, instance, pool) (
-            gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolDegraded",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning"}
-          and on (job, instance, pool) (
-            zfs_pool_state{state="degraded"} == 0
-            unless on (job, instance, pool) zfs_pool_state{state!~"online|degraded"} == 1
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolDegraded",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(zfs_pool_state{state="degraded"} == 1
+        unless on(job,instance,pool) (min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
+        or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolDegraded"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolDegraded"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(job,instance,pool) (zfs_pool_state{state="degraded"} == 0
+        unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
   ZfsPoolFillingUp:
     set: essential
     file: datasets
@@ -4401,43 +2153,14 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          ceil(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) / (quantile by (job, instance, pool) (1 / 3, label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])), "day", "0", "", "")
-          or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)), "day", "1", "", "")
-          or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)), "day", "2", "", "")
-          or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)), "day", "3", "", "")) > 0)) <= <<days>>
-          and count by (job, instance, pool) (
-            (label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])), "day", "0", "", "")
-            or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)), "day", "1", "", "")
-            or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)), "day", "2", "", "")
-            or label_replace(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)), "day", "3", "", "")) * (<<days>> + 16) > on (job, instance, pool) group_left () min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))
-          ) == 4
-          and on (job, instance, pool) zfs_pool_available_bytes
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool) (
-            ceil(min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d])) / ((min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d)) - min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d]))) / 4 > 0)) <= <<days>> + 16
-            and on (job, instance, pool) zfs_pool_available_bytes
-          )
-          and on (job, instance, pool) (
-            gjallarhorn:alert:open{alertname="ZfsPoolFillingUp",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolFillingUp",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsPoolFillingUp",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolFillingUp",severity="warning"}
-          and on (job, instance, pool) (
-            zfs_pool_available_bytes and on (job, instance, pool) min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d))
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolFillingUp",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(ceil(gjallarhorn:term:low_0 / (quantile by(job,instance,pool) (1 / 3,gjallarhorn:term:growth) > 0)) <= <<days>>
+        and count by(job,instance,pool) ((gjallarhorn:term:growth) * (<<days>> + 16) > on(job,instance,pool) group_left() gjallarhorn:term:low_0) == 4
+        and on(job,instance,pool) zfs_pool_available_bytes
+        or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_4 - gjallarhorn:term:low_0) / 4 > 0)) <= <<days>> + 16
+        and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolFillingUp"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFillingUp"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_4)
+      annotations:
+        condition: predict_linear(zfs_pool_available_bytes[4d], <<days>> * 86400) <= 0{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFillingUp",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   ZfsPoolFull:
     set: essential
     file: zfs
@@ -4470,52 +2193,13 @@ alerts:
     - severity: critical
       wait: 300
       observed: |-
-        label_replace(label_join(
-          floor(100 * (
-            1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
-            or zfs_pool_allocated_bytes / zfs_pool_size_bytes
-            unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-          )) >= <<percent>>
-          and on (job, instance, pool)
-          (
-            zfs_pool_available_bytes + <<hours>> * 3600 * deriv(zfs_pool_available_bytes[6h])
-            or
-            zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32, 128 * 2^30)
-            - zfs_pool_allocated_bytes - <<hours>> * 3600 * deriv(zfs_pool_allocated_bytes[6h])
-          ) <= 0.001 * zfs_pool_size_bytes
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool) (
-            floor(100 * (
-              1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
-              or zfs_pool_allocated_bytes / zfs_pool_size_bytes
-              unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-            )) >= <<percent>> - 1
-          )
-          and on (job, instance, pool) (
-            gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolFull",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}
-          and on (job, instance, pool) (
-            floor(100 * (
-              1 - zfs_pool_available_bytes / zfs_pool_usable_bytes
-              or zfs_pool_allocated_bytes / zfs_pool_size_bytes
-              unless on (job, instance, pool) last_over_time(zfs_pool_available_bytes[1d])
-            ))
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolFull",severity="critical"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(gjallarhorn:term:percent_full >= <<percent>>
+        and on(job,instance,pool)
+        (zfs_pool_available_bytes + <<hours>> * 3600 * deriv(zfs_pool_available_bytes[6h]) or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128 * 2^30) - zfs_pool_allocated_bytes - <<hours>> * 3600 * deriv(zfs_pool_allocated_bytes[6h])) <= 0.001 * zfs_pool_size_bytes
+        or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFull"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsPoolFull"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
       annotations:
+        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
         description: The pool is full, or will be within <<hours>> hours at this rate. Then every write fails with "no space left on device".
   ZfsPoolMissing:
     set: essential
@@ -4570,23 +2254,10 @@ alerts:
     - severity: critical
       wait: 60
       observed: |-
-        label_replace(label_join(
-          zfs_pool_txg_syncing_seconds > <<seconds>>,
-          "alert_id", "/", "job", "instance", "pool"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolStalled",severity="critical"}
-          and on (job, instance, pool) (
-            zfs_pool_txg_syncing_seconds
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolStalled",severity="critical"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(zfs_pool_txg_syncing_seconds > <<seconds>>,"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsPoolStalled"} and on(job,instance,pool) (zfs_pool_txg_syncing_seconds)
+      annotations:
+        condition: zfs_pool_txg_syncing_seconds > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolStalled",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   ZfsPoolSuspended:
     set: essential
     file: zfs
@@ -4619,47 +2290,14 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_replace(label_join(
-          max by (job, instance, pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}) == 1
-          or
-          (
-            max by (job, instance, pool) (zfs_pool_state{state="transitioning"}) == 1
-            and on (job, instance, pool) zfs_pool_redundancy_remaining < 0
-          )
-          or
-          max by (job, instance, pool) (
-            min_over_time(zfs_pool_state{state="transitioning"}[<<opening_minutes>>m]) == 1
-            and on (job, instance, pool) zfs_pool_state{state="transitioning"} == 1
-            and on (job, instance, pool) zfs_pool_state{state="transitioning"} offset <<opening_minutes>>m == 1
-            unless on (job, instance, pool) zfs_pool_redundancy_remaining
-          )
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool) (
-            zfs_pool_state{state="transitioning"} == 1
-          )
-          and on (job, instance, pool) (
-            gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsPoolUnavailable",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"}
-          and on (job, instance, pool) (
-            zfs_pool_state
-            unless on (job, instance, pool) zfs_pool_state{state!~"online|degraded"} == 1
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="ZfsPoolUnavailable",severity="critical"} and on (job, instance) zfs_up == 1
-          unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state),
-          "alert_state", "removed", "", ""
-        )
+        label_join(max by(job,instance,pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}) == 1
+        or
+        (max by(job,instance,pool) (zfs_pool_state{state="transitioning"}) == 1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
+        or
+        max by(job,instance,pool) (min_over_time(zfs_pool_state{state="transitioning"}[<<opening_minutes>>m]) == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset <<opening_minutes>>m == 1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
+        or on(job,instance,pool) (zfs_pool_state{state="transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolUnavailable"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolUnavailable"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(job,instance,pool) (zfs_pool_state
+        unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
   ZfsQuotaNearlyFull:
     set: essential
     file: datasets
@@ -4682,56 +2320,17 @@ alerts:
     - severity: warning
       wait: 900
       observed: |-
-        label_replace(label_join(
-          (floor(100 * max by (job, instance, pool, dataset) (
-            zfs_dataset_quota_used_ratio{dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{kind="refquota"}
-          )) >= <<percent>>)
-          * on (job, instance, pool, dataset) group_left (namespace, persistentvolumeclaim) topk by (job, instance, pool, dataset) (1,
-            label_replace(
-              label_replace(zfs_dataset_claim_info{claim!=""}, "namespace", "$1", "claim_namespace", "(.*)"),
-              "persistentvolumeclaim", "$1", "claim", "(.*)"
-            )
-            or
-            zfs_dataset_claim_info{claim=""}
-            * on (volume) group_left (namespace, persistentvolumeclaim)
-            topk by (volume) (1, label_replace(kube_persistentvolumeclaim_info{volumename!=""}, "volume", "$1", "volumename", "(.*)"))
-          )
-          or on (job, instance, pool, dataset)
-          floor(100 * max by (job, instance, pool, dataset) (
-            zfs_dataset_quota_used_ratio{dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{kind="refquota"}
-          )) >= <<percent>>
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool, dataset) (
-            floor(100 * max by (job, instance, pool, dataset) (
-              zfs_dataset_quota_used_ratio{dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{kind="refquota"}
-            )) >= <<percent>> - 5
-          )
-          and on (job, instance, pool, dataset) (
-            gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsQuotaNearlyFull",severity="warning"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool", "dataset"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning"}
-          and on (job, instance, pool, dataset) (
-            floor(100 * max by (job, instance, pool, dataset) (
-              zfs_dataset_quota_used_ratio{dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{kind="refquota"}
-            ))
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull",severity="warning"} and on (job, instance, pool) zfs_pool_datasets
-          unless on (job, instance, pool, dataset) zfs_dataset_quota_used_ratio,
-          "alert_state", "removed", "", ""
-        )
+        label_join((gjallarhorn:term:percent_of_quota >= <<percent>>)
+        * on(job,instance,pool,dataset) group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset) (1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)") or zfs_dataset_claim_info{claim=""} * on(volume) group_left(namespace,persistentvolumeclaim) topk by(volume) (1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
+        or on(job,instance,pool,dataset)
+        gjallarhorn:term:percent_of_quota >= <<percent>>
+        or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= <<percent>> - 5) and on(job,instance,pool,dataset) (gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull"} and <<fired>>)),"alert_id","/","job","instance","pool","dataset")
+        or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota)
       annotations:
-        description: When {{ $labels.dataset }} reaches its quota, writes to it fail, however much space the pool has. {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (<<percent>> - 5) / 100)` $labels.instance $labels.dataset) }} Its snapshots hold {{ humanize1024 .Value }}B.{{ end }}
+        condition: 100 * zfs_dataset_quota_used_ratio >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsQuotaNearlyFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        description: |-
+          When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
+          {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (<<percent>> - 5) / 100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
   ZfsRedundancyExhausted:
     set: essential
     file: zfs
@@ -4743,37 +2342,11 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_replace(label_join(
-          min by (job, instance, pool, vdev) (
-            zfs_vdev_redundancy_remaining
-            and on (job, instance, pool, vdev) zfs_vdev_redundancy_designed > 0
-          ) <= 0
-          # Once the alert fires, this keeps it firing.
-          or on (job, instance, pool, vdev) (
-            min by (job, instance, pool, vdev) (
-              zfs_vdev_redundancy_remaining and on (job, instance, pool, vdev) zfs_vdev_info{type="mirror"}
-            ) <= 0
-          )
-          and on (job, instance, pool, vdev) (
-            gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"}
-            and last_over_time(gjallarhorn:alert:lasted{alertname="ZfsRedundancyExhausted",severity="critical"}[1d]) >= <<for_seconds>>
-            or gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"} and <<fired>>
-          ),
-          "alert_id", "/", "job", "instance", "pool", "vdev"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"}
-          and on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
-          or gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"} and on (job, instance, pool) (zfs_pool_redundancy_remaining and on (job, instance, pool) zfs_vdev_redundancy_designed)
-          unless on (job, instance, pool, vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted",severity="critical"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds,
-          "alert_state", "removed", "", ""
-        )
+        label_join(min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
+        or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsRedundancyExhausted"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted"} and <<fired>>)),"alert_id","/","job","instance","pool","vdev")
+        or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
+        or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool) (zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
+        unless on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
   ZfsResilverStalled:
     set: essential
     file: zfs
@@ -4785,7 +2358,7 @@ alerts:
     - severity: warning
       wait: 10800
       annotations:
-        summary: '{{ stripPort $labels.instance }}: pool {{ $labels.pool }} has not resilvered anything for <<for_words>>. Check dmesg -T'
+        summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered anything for <<for_words>>. Check dmesg -T'
   ZfsScrubOverdue:
     set: essential
     file: zfs
@@ -4809,46 +2382,12 @@ alerts:
     - severity: warning
       wait: 3600
       observed: |-
-        label_replace(label_join(
-          floor((time() - (
-            zfs_pool_last_scrub_completed_timestamp_seconds
-            or on (job, instance, pool)
-            (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
-            or on (job, instance, pool)
-            (
-              zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
-              unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
-            )
-          )) / 86400) >= <<days>>
-          unless on (job, instance, pool)
-          (
-            last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
-            unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
-          ),
-          "alert_id", "/", "job", "instance", "pool"
-        ), "alert_state", "fault", "", "")
-        # Without the fault, an alert ends only if data shows health.
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning"}
-          and on (job, instance, pool) (
-            zfs_pool_last_scrub_completed_timestamp_seconds
-            or on (job, instance, pool)
-            (zfs_pool_first_seen_timestamp_seconds and on (job, instance, pool) zfs_pool_info)
-            or on (job, instance, pool)
-            (
-              zfs_pool_first_seen_timestamp_seconds and on (job, instance) zfs_up == 1
-              unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds)
-            )
-          ),
-          "alert_state", "healthy", "", ""
-        )
-        or on (alert_id) label_replace(
-          gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning"}
-          and on (job, instance, pool) zfs_pool_removed_timestamp_seconds
-          or gjallarhorn:alert:open{alertname="ZfsScrubOverdue",severity="warning"} and on (job, instance) zfs_up == 1
-          unless on (job, instance, pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds),
-          "alert_state", "removed", "", ""
-        )
+        label_join(floor((time() - (gjallarhorn:term:last_scrub)) / 86400) >= <<days>>
+        unless on(job,instance,pool)
+        (last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1 unless on(job,instance,pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1),"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsScrubOverdue"} and on(job,instance,pool) (gjallarhorn:term:last_scrub)
+      annotations:
+        condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= <<days>> * 86400{{range printf `gjallarhorn:no_data{alertname="ZfsScrubOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   ZfsSpareFailed:
     set: essential
     file: zfs

@@ -85,6 +85,18 @@ families:
     from: node_exporter
     version: 1.5.0
     labels: {job: any, instance: any, device: any}
+  - name: node_network_info
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any, device: any, address: any}
+  - name: node_nvme_info
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any, device: any, serial: any}
+  - name: node_scrape_collector_success
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any, collector: any}
   - name: node_systemd_unit_state
     from: node_exporter
     version: 1.5.0
@@ -119,6 +131,10 @@ families:
     from: smartctl_exporter
     version: 0.14.0
     labels: {job: any, instance: any, device: any, model_name: any, serial_number: any}
+  - name: smartctl_devices
+    from: smartctl_exporter
+    version: 0.14.0
+    labels: {job: any, instance: any}
   - name: smartctl_device_attribute
     from: smartctl_exporter
     version: 0.14.0

@@ -32,6 +32,7 @@ tests:
               action: >-
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
               description: "If the data is lost now, everything since the last good backup is lost with it."
+              condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
     promql_expr_test:
       - expr: count(count_over_time(ALERTS{alertname="BackupOverdue",alertstate="firing"}[2h])) == 1 and count(ALERTS{alertname="BackupOverdue",alertstate="firing"}) == 1
@@ -81,6 +82,7 @@ tests:
               description: >-
                 The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete
                 the last good one.
+              condition: 'backup_last_files == 0 or backup_last_size_bytes == 0'
               runbook_url: /runbooks/BackupEmpty
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: mail}
             exp_annotations:
@@ -93,6 +95,7 @@ tests:
               description: >-
                 The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete
                 the last good one.
+              condition: 'backup_last_files == 0 or backup_last_size_bytes == 0'
               runbook_url: /runbooks/BackupEmpty
 
   - name: a backup with something in it, and no backup at all
@@ -128,6 +131,7 @@ tests:
               over: "home: incomplete backup alert cleared"
               action: "Read the log of the backup job for the first error, and start it again."
               description: "Some files or volumes are missing in the newest backup. Older ones are not affected."
+              condition: 'backup_last_result{result=~"partial|failed"} == 1'
               runbook_url: /runbooks/BackupIncomplete
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: nas, result: failed}
             exp_annotations:
@@ -136,6 +140,7 @@ tests:
               over: "nas: incomplete backup alert cleared"
               action: "Read the log of the backup job for the first error, and start it again."
               description: "Nothing can be restored from the newest backup. Older ones are not affected."
+              condition: 'backup_last_result{result=~"partial|failed"} == 1'
               runbook_url: /runbooks/BackupIncomplete
     promql_expr_test:
       - {expr: 'ALERTS{alertname="BackupIncomplete",target="home"}', eval_time: 1h, exp_samples: []}
@@ -164,6 +169,7 @@ tests:
                 Compare sizes and files: `gjallarhorn-exporter explain backup` on odin. If you deleted data on purpose, the alert ends
                 after four more backups.
               description: "Much of what was in the backups before is missing in the newest one."
+              condition: '100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50'
               runbook_url: /runbooks/BackupShrunk
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: size}
             exp_annotations:
@@ -174,6 +180,7 @@ tests:
                 Compare sizes and files: `gjallarhorn-exporter explain backup` on odin. If you deleted data on purpose, the alert ends
                 after four more backups.
               description: "Much of what was in the backups before is missing in the newest one."
+              condition: '100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50'
               runbook_url: /runbooks/BackupShrunk
 
   - name: backups that cannot be seen; a disk that is plugged in only for its backups is nothing
@@ -198,6 +205,7 @@ tests:
               description: >-
                 The exporter cannot read where the backups of photos are. They may be fine. If this lasts until the next one is due, it
                 counts as overdue.
+              condition: 'gjallarhorn_source_state{role="backup",state!="ok"} == 1'
               runbook_url: /runbooks/BackupUnreadable
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, item: typo, target: typo, state: absent}
             exp_annotations:
@@ -208,6 +216,7 @@ tests:
               description: >-
                 The exporter cannot read where the backups of typo are. They may be fine. If this lasts until the next one is due, it
                 counts as overdue.
+              condition: 'gjallarhorn_source_state{role="backup",state!="ok"} == 1'
               runbook_url: /runbooks/BackupUnreadable
 
   - name: a storage location of Velero that becomes unavailable
@@ -227,4 +236,5 @@ tests:
               over: "cluster: nas, unavailable storage alert cleared"
               action: "Read the reason: `gjallarhorn-exporter explain backup` on odin, or `velero backup-location get`."
               description: "Backups cannot be made or restored until the storage is available."
+              condition: 'backup_store_available == 0'
               runbook_url: /runbooks/BackupStoreUnavailable

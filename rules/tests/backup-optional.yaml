@@ -27,6 +27,7 @@ tests:
               action: >-
                 Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.
               description: "The next backup cannot start, or runs beside this one."
+              condition: 'time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupTakesTooLong
       # It has ended.
       - {alertname: BackupTakesTooLong, eval_time: 13h, exp_alerts: []}
@@ -48,6 +49,7 @@ tests:
                 Compare `date` on the host that makes the backup and on odin. Correct the clock, then delete the backup with the wrong
                 time.
               description: "It does not count before its time has come, so the backup may be reported as overdue."
+              condition: 'backup_in_future_timestamp_seconds - time() > 0'
               runbook_url: /runbooks/BackupInFuture
       - {alertname: BackupInFuture, eval_time: 24h, exp_alerts: []}
 
@@ -71,6 +73,7 @@ tests:
               over: "photos: stale lock alert cleared"
               action: "`restic unlock` removes the locks of programs that do not run any more, and no others."
               description: "A run was interrupted and did not clean up."
+              condition: 'backup_stale_locks > 0'
               runbook_url: /runbooks/BackupStaleLock
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: usb-disk}
             exp_annotations:
@@ -79,6 +82,7 @@ tests:
               over: "usb-disk: stale lock alert cleared"
               action: "Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy."
               description: "A run was interrupted and did not clean up."
+              condition: 'backup_stale_locks > 0'
               runbook_url: /runbooks/BackupStaleLock
 
   # photos is full after two more weeks. weekly loses 800 GB with each backup and gets them back. new has no history.
@@ -99,6 +103,7 @@ tests:
               over: "photos: damaged snapshots alert cleared"
               action: "`journalctl -u gjallarhorn-exporter | grep snapshot` on odin names them. Then `restic check`."
               description: "These snapshots cannot be restored. Where some files are damaged, others may be."
+              condition: 'backup_unreadable_snapshots > 0'
               runbook_url: /runbooks/BackupDamaged
 
   # Two hosts may well have folders of the same name.
@@ -125,6 +130,7 @@ tests:
                 Ask Prometheus for `backup_target_info{kind="velero"}` to see which they are. Remove the target from
                 `/etc/gjallarhorn/exporter.yaml` on all but one.
               description: "Each of these exporters watches the backups of the whole cluster."
+              condition: 'count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1'
               runbook_url: /runbooks/BackupWatchedTwice
       - {alertname: BackupWatchedTwice, eval_time: 5h, exp_alerts: []}
 
@@ -161,6 +167,7 @@ tests:
                   See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.
                 description: &description >-
                   A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
+                condition: 'sum by (asset) (backup_asset_fresh_copies) < max by (asset) (backup_asset_needed_copies)'
                 runbook_url: &runbook /runbooks/BackupCopiesMissing
       - alertname: BackupCopiesMissing
         eval_time: 12h
@@ -174,6 +181,7 @@ tests:
               over: "photos: missing copies alert cleared"
               action: *action
               description: *description
+              condition: 'sum by (asset) (backup_asset_fresh_copies) < max by (asset) (backup_asset_needed_copies)'
               runbook_url: *runbook
       - alertname: BackupCopiesMissing
         eval_time: 22h

@@ -25,6 +25,7 @@ tests:
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
                 If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
+              condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
       - alertname: BackupOverdue
         eval_time: 99h
@@ -38,6 +39,7 @@ tests:
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
                 If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
+              condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, target: tank, item: offsite}
             exp_annotations:
@@ -48,6 +50,7 @@ tests:
                 See what is known: `gjallarhorn-exporter explain backup` on odin. Then start the backup by hand and read its output.
                 If it has ended for good, add it to `retired` of the target.
               description: "If the data is lost now, everything since the last good backup is lost with it."
+              condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
 
   - name: a backup that never ran is told once its first deadline has passed
@@ -73,6 +76,7 @@ tests:
                 Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain
                 backup` on odin.
               description: "This backup is in the exporter's configuration, and not one good copy of it was found."
+              condition: 'backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupNeverSucceeded
 
   - name: all backups gone is critical, the newest deleted a warning for a day, an old one that expires is nothing
@@ -98,6 +102,7 @@ tests:
               description: >-
                 Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
                 script, or somebody who should not have access.
+              condition: 'backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0'
               runbook_url: /runbooks/BackupLost
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: home}
             exp_annotations:
@@ -109,6 +114,7 @@ tests:
               description: >-
                 Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
                 script, or somebody who should not have access.
+              condition: 'increase(backup_lost_total[1d]) > 0'
               runbook_url: /runbooks/BackupLost
     promql_expr_test:
       - expr: count by (target) (ALERTS{alertname="BackupLost"})

@@ -21,6 +21,7 @@ tests:
               over: "photos: low backup space alert cleared"
               action: "See what uses the space, then delete old backups with the tool that made them, or add a disk."
               description: "The backups stop when the disk is full."
+              condition: 'backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))'
               runbook_url: /runbooks/BackupSpaceLow
 
   - name: a verification that failed, one that nobody runs any more, and one that is fine
@@ -41,6 +42,7 @@ tests:
               over: "photos: failed verification alert cleared"
               action: "Read the log of the verification. Make a new backup on another disk before you repair anything."
               description: "The stored data is damaged, or the verification itself did not work."
+              condition: 'backup_verify_failed_timestamp_seconds > 0'
               runbook_url: /runbooks/BackupVerifyFailed
       - {alertname: BackupVerifyFailed, eval_time: 25h, exp_alerts: []}
       - {alertname: BackupVerifyOverdue, eval_time: 35d, exp_alerts: []}
@@ -56,4 +58,5 @@ tests:
                 Start the verification by hand: `gjallarhorn-exporter run --target photos --event verify -- COMMAND`. Then see why its
                 timer did not.
               description: "Damaged backups look good until somebody reads them."
+              condition: 'floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35'
               runbook_url: /runbooks/BackupVerifyOverdue

@@ -23,6 +23,7 @@ tests:
                 If it is still needed, start it again. If not, add it to `retired` of the target.
               description: &forgotten_description >-
                 It has made no backup for longer than `forget-after`, and raises no more alerts until it makes one.
+              condition: 'backup_forgotten_timestamp_seconds{reason="old"}'
               runbook_url: /runbooks/BackupForgotten
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: nas, item: "thor:/home", reason: old}
             exp_annotations:
@@ -31,4 +32,5 @@ tests:
               over: "nas: thor:/home, forgotten backup alert cleared"
               action: *forgotten_action
               description: *forgotten_description
+              condition: 'backup_forgotten_timestamp_seconds{reason="old"}'
               runbook_url: /runbooks/BackupForgotten

@@ -30,6 +30,7 @@ tests:
               description: &partmissing_description >-
                 The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.
                 Velero skips hostPath volumes, and the volumes of pods that do not run.
+              condition: 'backup_part_state{state=~"missing|empty"} == 1'
               runbook_url: /runbooks/BackupPartMissing
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: cluster, item: daily, part: web/uploads, state: empty}
             exp_annotations:
@@ -38,6 +39,7 @@ tests:
               over: "cluster: web/uploads, missing part alert cleared"
               action: *partmissing_action
               description: *partmissing_description
+              condition: 'backup_part_state{state=~"missing|empty"} == 1'
               runbook_url: /runbooks/BackupPartMissing
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: zz-copy, part: "/srv/a/very/long/path/to/the/folder/with/the/photos/of/2026", state: missing}
             exp_annotations:
@@ -48,6 +50,7 @@ tests:
                 Look whether it is mounted and the job still includes it. If it is gone on purpose, add it to `retired` of the target.
               description: >-
                 The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.
+              condition: 'backup_part_state{state=~"missing|empty"} == 1'
               runbook_url: /runbooks/BackupPartMissing
     promql_expr_test:
       - expr: group by (part, alert_state) (last_over_time(gjallarhorn:alert:observed{alert_state=~"healthy|removed"}[1d]))
@@ -113,6 +116,7 @@ tests:
               description: >-
                 The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete
                 the last good one.
+              condition: 'backup_last_files == 0 or backup_last_size_bytes == 0'
               runbook_url: /runbooks/BackupEmpty
 
   - name: a backup with almost nothing in it explains why it is overdue; usual-since ends both
@@ -141,6 +145,7 @@ tests:
               description: >-
                 Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue at its
                 deadline.
+              condition: '100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50'
               runbook_url: /runbooks/BackupShrunk
       - alertname: BackupOverdue
         eval_time: 1h15m
@@ -156,6 +161,7 @@ tests:
               description: >-
                 If the data is lost now, everything since the last good backup is lost with it. Newer backups were made, but hold almost
                 nothing and do not count.
+              condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
     promql_expr_test:
       - expr: group by (alertname, alert_state) (last_over_time(gjallarhorn:alert:observed{alert_state=~"healthy|removed"}[1d]))

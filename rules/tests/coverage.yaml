@@ -34,6 +34,7 @@ tests:
               description: &missing_description >-
                 This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes,
                 the default storage of MicroK8s. You are told only once.
+              condition: 'backup_data_state{state="none"} == 1'
               runbook_url: /runbooks/BackupMissing
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: usb, data: tank/data/new, reason: not-replicated, state: none, type: dataset}
             exp_annotations:
@@ -42,6 +43,7 @@ tests:
               over: "odin: dataset tank/data/new, backup alert cleared"
               action: *missing_action
               description: *missing_description
+              condition: 'backup_data_state{state="none"} == 1'
               runbook_url: /runbooks/BackupMissing
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: tank, data: tank/mail, reason: same-pool, state: none, type: dataset}
             exp_annotations:
@@ -50,6 +52,7 @@ tests:
               over: "odin: dataset tank/mail, backup alert cleared"
               action: *missing_action
               description: *missing_description
+              condition: 'backup_data_state{state="none"} == 1'
               runbook_url: /runbooks/BackupMissing
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: nas, data: tank/photos, reason: excluded, state: none, type: dataset}
             exp_annotations:
@@ -58,6 +61,7 @@ tests:
               over: "odin: dataset tank/photos, backup alert cleared"
               action: *missing_action
               description: *missing_description
+              condition: 'backup_data_state{state="none"} == 1'
               runbook_url: /runbooks/BackupMissing
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, data: web/db, reason: not-included, state: none, type: claim}
             exp_annotations:
@@ -66,6 +70,7 @@ tests:
               over: "odin: claim web/db, backup alert cleared"
               action: *missing_action
               description: *missing_description
+              condition: 'backup_data_state{state="none"} == 1'
               runbook_url: /runbooks/BackupMissing
 
   - name: data that drops out of its backup
@@ -86,6 +91,7 @@ tests:
                 or `zfs set gjallarhorn:backup=none DATASET`.
               description: >-
                 It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
+              condition: 'backup_data_state{state="dropped"} == 1'
               runbook_url: /runbooks/BackupDataDropped
 
   - name: only a copy is health; what is unknown keeps its alert
@@ -168,6 +174,7 @@ tests:
                 chart. To do without: `coverage: {claims: false}` below `backup`.
               description: >-
                 The backups are still watched, but nobody notices claims that are in none of them.
+              condition: 'gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1'
               runbook_url: /runbooks/BackupCoverageUnknown
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, source: datasets, state: timeout, type: dataset}
             exp_annotations:
@@ -179,4 +186,5 @@ tests:
                 `backup`.
               description: >-
                 The backups are still watched, but nobody notices datasets that are in none of them.
+              condition: 'gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1'
               runbook_url: /runbooks/BackupCoverageUnknown

@@ -22,6 +22,7 @@ tests:
               over: "odin: tank/photos, quota alert cleared"
               action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/photos`. Delete something, or raise the limit: `zfs set quota=SIZE tank/photos`."
               description: "When tank/photos reaches its quota, writes to it fail, however much space the pool has. Its snapshots hold 300GiB."
+              condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
 
   - name: of two limits the fuller is named, and snapshots do not count for a refquota
@@ -44,6 +45,7 @@ tests:
               over: "odin: …users/anna/old mail/archive, quota alert cleared"
               action: "See what takes up the space: `zfs list -o space,quota,refquota -r 'tank/users/anna/old mail/archive'`. Delete something, or raise the limit: `zfs set refquota=SIZE 'tank/users/anna/old mail/archive'`."
               description: "When tank/users/anna/old mail/archive reaches its quota, writes to it fail, however much space the pool has."
+              condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
 
   - name: the dataset says its claim, and the namespace of the exporter is not taken for it
@@ -64,6 +66,7 @@ tests:
               over: "odin: volume media/config, quota alert cleared"
               action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Make the volume larger: `kubectl -n media edit pvc config`, `spec.resources.requests.storage`."
               description: "When tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9 reaches its quota, writes to it fail, however much space the pool has."
+              condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
 
   - name: kube-state-metrics says the claim, also while two of it run
@@ -88,6 +91,7 @@ tests:
               over: "odin: volume media/config, quota alert cleared"
               action: "See what takes up the space: `zfs list -o space,quota,refquota -r tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9`. Make the volume larger: `kubectl -n media edit pvc config`, `spec.resources.requests.storage`."
               description: "When tank/pvc-0b5e6c1e-7a41-4c0e-9d55-3f2a8c41d7e9 reaches its quota, writes to it fail, however much space the pool has."
+              condition: '100 * zfs_dataset_quota_used_ratio >= 90'
               runbook_url: /runbooks/ZfsQuotaNearlyFull
 
   - name: a volume without a known claim fires too; the quota of a root dataset is left to ZfsPoolCapacity; it clears below 85 %
@@ -145,6 +149,7 @@ tests:
               over: "odin: pool tank, locked dataset alert cleared"
               action: "Load the key: `zfs load-key tank/safe`. Then mount the datasets with `zfs mount -a`, and restart what uses them."
               description: "Encrypted data on tank could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing."
+              condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetLocked
       - alertname: ZfsDatasetUnmounted
         eval_time: 15m
@@ -156,6 +161,7 @@ tests:
               over: "odin: pool tank, unmounted dataset alert cleared"
               action: "See whether programs have written into the empty folder. Then run `zfs mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them."
               description: "Data on tank was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing."
+              condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetUnmounted
 
   - name: many datasets are one alert
@@ -186,6 +192,7 @@ tests:
               over: "odin: pool tank, locked dataset alert cleared"
               action: "Load the key: `zfs load-key tank/safe`. Then mount the datasets with `zfs mount -a`, and restart what uses them."
               description: "Encrypted data on tank could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing."
+              condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetLocked
       - alertname: ZfsDatasetUnmounted
         eval_time: 15m
@@ -197,6 +204,7 @@ tests:
               over: "odin: pool tank, unmounted dataset alert cleared"
               action: "See whether programs have written into the empty folder. Then run `zfs mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them."
               description: "Data on tank was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing."
+              condition: 'max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsDatasetUnmounted
 
   - name: a read-only pool
@@ -218,6 +226,7 @@ tests:
               over: "odin: pool tank, read-only alert cleared"
               action: "If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export tank && zpool import tank`."
               description: "tank can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered."
+              condition: 'zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected'
               runbook_url: /runbooks/ZfsPoolReadOnly
 
   - name: a removable pool may be read-only, locked and unmounted, also if a pool of its name is expected on another host

@@ -28,6 +28,7 @@ tests:
                 to `retired` of the target.
               description: >-
                 Its backups are no longer expected, so nothing else tells you that they have stopped.
+              condition: 'time() - backup_removed_timestamp_seconds < 2 * 86400 and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}'
               runbook_url: /runbooks/BackupScheduleRemoved
     promql_expr_test:
       # From 90 min on it has been gone for two days.
@@ -59,6 +60,7 @@ tests:
                 Resume it: `velero schedule unpause NAME`. If it is not needed any more, add it to `retired` of the target.
               description: >-
                 A paused schedule makes no backups and is never overdue, while its old backups may expire.
+              condition: 'time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job, instance, target, item) backup_paused == 1'
               runbook_url: /runbooks/BackupPaused
     promql_expr_test:
       - expr: group by (alertname, item, alert_state) (last_over_time(gjallarhorn:alert:observed{alert_state=~"healthy|removed"}[1d]))
@@ -139,6 +141,7 @@ tests:
               description: >-
                 Targets that are not read at all: 2. Backups that cannot become overdue: 40. Most is left out of nas. What is left out
                 raises no alert if it fails.
+              condition: 'sum by (job, instance) (backup_left_out_targets or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0'
               runbook_url: /runbooks/BackupsLeftOut
 
   - name: an overdue host of a restic repository
@@ -162,6 +165,7 @@ tests:
               description: >-
                 If the data is lost now, everything since the last good backup is lost with it. If restic does run: a new host name in
                 each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.
+              condition: 'backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupOverdue
 
   - name: one more dataset without a copy is left to BackupMissing, a target that never worked is not
@@ -204,6 +208,7 @@ tests:
                 Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.
               description: &neversucceeded_description >-
                 This backup is in the exporter's configuration, and not one good copy of it was found.
+              condition: 'backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupNeverSucceeded
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: zz-offsite, item: new}
             exp_annotations:
@@ -212,6 +217,7 @@ tests:
               over: "zz-offsite: new, missing backup alert cleared"
               action: *neversucceeded_action
               description: *neversucceeded_description
+              condition: 'backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()'
               runbook_url: /runbooks/BackupNeverSucceeded
 
   - name: a disk that had backups before the exporter was restarted may be absent; a list is no target

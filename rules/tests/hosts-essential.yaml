@@ -28,6 +28,7 @@ tests:
                 description: >-
                   Databases and logs cannot write to a full disk (/dev/mmcblk0p2). MicroK8s stops pods
                   when less than 1 GiB is free.
+                condition: 'node_filesystem_avail_bytes < 2 * 2^30 and 100 * node_filesystem_avail_bytes / node_filesystem_size_bytes < 10'
                 runbook_url: "/runbooks/HostDiskFull"
       - {alertname: HostDiskFull, eval_time: 45m, exp_alerts: []}
 
@@ -73,6 +74,7 @@ tests:
                 description: >-
                   Disks that report this often stop within days or weeks. In a ZFS pool, the other disks
                   still have the data.
+                condition: 'smartctl_device_smart_status == 0 or smartctl_device_critical_warning > 0'
                 runbook_url: "/runbooks/DiskFailing"
           - exp_labels: {device: nvme2, instance: "thor:9633", job: smartctl, severity: warning}
             exp_annotations:
@@ -84,6 +86,7 @@ tests:
                 description: >-
                   Disks that report this often stop within days or weeks. In a ZFS pool, the other disks
                   still have the data.
+                condition: 'smartctl_device_smart_status == 0 or smartctl_device_critical_warning > 0'
                 runbook_url: "/runbooks/DiskFailing"
           - exp_labels: {device: sdb, instance: "odin:9633", job: smartctl, severity: warning}
             exp_annotations:
@@ -97,6 +100,7 @@ tests:
                 description: >-
                   Disks that report this often stop within days or weeks. In a ZFS pool, the other disks
                   still have the data.
+                condition: 'smartctl_device_smart_status == 0 or smartctl_device_critical_warning > 0'
                 runbook_url: "/runbooks/DiskFailing"
 
   - name: a failing disk that sleeps for forty minutes is still failing

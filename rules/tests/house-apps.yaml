@@ -29,6 +29,7 @@ tests:
                   `kubectl -n web get pods`, then `kubectl -n web describe pod NAME`: the last lines say
                   why it does not run.
                 description: "None of its pods is ready, so nobody can use it."
+                condition: 'kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0'
                 runbook_url: "/runbooks/AppDown"
 
   - name: a database and a service on every node are down
@@ -53,6 +54,7 @@ tests:
                   `kubectl -n web get pods`, then `kubectl -n web describe pod NAME`: the last lines say
                   why it does not run.
                 description: "None of its pods is ready, so nobody can use it."
+                condition: 'kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0'
                 runbook_url: "/runbooks/AppDown"
           - exp_labels: {app: speaker, namespace: kube-system, severity: warning}
             exp_annotations:
@@ -64,6 +66,7 @@ tests:
                   `kubectl -n kube-system get pods`, then `kubectl -n kube-system describe pod NAME`:
                   the last lines say why it does not run.
                 description: "None of its pods is ready, so nobody can use it."
+                condition: 'kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0'
                 runbook_url: "/runbooks/AppDown"
 
   - name: kube-state-metrics moves, and the alert about an app stays the same
@@ -100,6 +103,7 @@ tests:
                   See why the new pod does not start: `kubectl -n web get pods`. To go back: `kubectl -n
                   web rollout undo deployment cloud`, or revert the change in Git.
                 description: "Nobody notices yet. If the old pod stops, for example at a reboot, the app is down."
+                condition: 'max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"} == 1, "app", "$1", "deployment", "(.+)"))'
                 runbook_url: "/runbooks/AppUpdateFailed"
       - {alertname: AppDown, eval_time: 1h, exp_alerts: []}
 
@@ -134,6 +138,7 @@ tests:
                   Compare its use with its limit: `kubectl -n web top pod db-0`. Then raise
                   `resources.limits.memory`.
                 description: "Kubernetes has started it again. If it always needs that much, this repeats."
+                condition: 'max by (namespace, pod, instance) (label_replace(kube_pod_info, "instance", "$1", "node", "(.+)")) and on (namespace, pod) (increase(kube_pod_container_status_restarts_total[15m]) > 0 and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1)'
                 runbook_url: "/runbooks/AppOutOfMemory"
           - exp_labels: {instance: pi-2, namespace: web, pod: cloud-7d9c5b8f6b-x2x4v, severity: warning}
             exp_annotations:
@@ -145,6 +150,7 @@ tests:
                   Compare its use with its limit: `kubectl -n web top pod cloud-7d9c5b8f6b-x2x4v`. Then
                   raise `resources.limits.memory`.
                 description: "Kubernetes has started it again. If it always needs that much, this repeats."
+                condition: 'max by (namespace, pod, instance) (label_replace(kube_pod_info, "instance", "$1", "node", "(.+)")) and on (namespace, pod) (increase(kube_pod_container_status_restarts_total[15m]) > 0 and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1)'
                 runbook_url: "/runbooks/AppOutOfMemory"
       - {alertname: AppOutOfMemory, eval_time: 1h, exp_alerts: []}
 
@@ -179,4 +185,5 @@ tests:
                   Delete something in the app, or make the volume larger: `kubectl -n web edit pvc
                   data-db-0`, `spec.resources.requests.storage`.
                 description: "A database on a full volume stops, and may not start again before there is space."
+                condition: '100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5'
                 runbook_url: "/runbooks/VolumeFull"

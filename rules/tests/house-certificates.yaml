@@ -33,6 +33,7 @@ tests:
                 description: >-
                   cert-manager tries again and again, and fails. Most often the DNS entry or the token
                   of the DNS provider has changed.
+                condition: 'max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > 86400'
                 runbook_url: >-
                   /runbooks/CertificateNotRenewed
           - exp_labels: {exported_namespace: web, name: new-tls, namespace: cert-manager, severity: warning}
@@ -49,6 +50,7 @@ tests:
                 description: >-
                   cert-manager tries again and again, and fails. Most often the DNS entry or the token
                   of the DNS provider has changed.
+                condition: 'max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > 86400'
                 runbook_url: >-
                   /runbooks/CertificateNotRenewed
           - exp_labels: {name: old-tls, namespace: web, severity: warning}
@@ -63,5 +65,6 @@ tests:
                 description: >-
                   cert-manager tries again and again, and fails. Most often the DNS entry or the token
                   of the DNS provider has changed.
+                condition: 'max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > 86400'
                 runbook_url: >-
                   /runbooks/CertificateNotRenewed

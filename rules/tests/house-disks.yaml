@@ -27,5 +27,6 @@ tests:
                 description: >-
                   The disk cannot read these sectors. What was in them is lost, unless a pool or a
                   backup has it.
+                condition: 'delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d]) > 0'
                 runbook_url: "/runbooks/DiskBadSectors"
       - {alertname: DiskBadSectors, eval_time: 72h, exp_alerts: []}

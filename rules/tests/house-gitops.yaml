@@ -26,6 +26,7 @@ tests:
                 over: "flux-system/apps: Flux alert cleared"
                 action: "Read the reason: `flux get all -A --status-selector ready=false`."
                 description: "The cluster keeps running as it was."
+                condition: 'group by (exported_namespace, name) (flux_resource_info{ready="False",suspended!="True"} or gotk_resource_info{ready="False",suspended!="true"})'
                 runbook_url: "/runbooks/FluxStuck"
           - exp_labels: {exported_namespace: media, name: jellyfin, severity: warning}
             exp_annotations:
@@ -35,6 +36,7 @@ tests:
                 over: "media/jellyfin: Flux alert cleared"
                 action: "Read the reason: `flux get all -A --status-selector ready=false`."
                 description: "The cluster keeps running as it was."
+                condition: 'group by (exported_namespace, name) (flux_resource_info{ready="False",suspended!="True"} or gotk_resource_info{ready="False",suspended!="true"})'
                 runbook_url: "/runbooks/FluxStuck"
 
   - name: Argo CD cannot apply an app
@@ -57,6 +59,7 @@ tests:
                 over: "nextcloud: Argo CD alert cleared"
                 action: "Read the reason: `argocd app get nextcloud`, or open the app in Argo CD."
                 description: "The cluster keeps running as it was."
+                condition: 'max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"}) == 1'
                 runbook_url: "/runbooks/ArgoAppStuck"
 
   - name: a secret cannot be decrypted
@@ -80,4 +83,5 @@ tests:
                   Encrypt it again with `kubeseal`. If all secrets fail after a new installation,
                   restore the old key instead: the runbook says how.
                 description: "The app that needs this secret keeps the old value, or does not start."
+                condition: 'min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"}) == -1'
                 runbook_url: "/runbooks/SealedSecretFailed"

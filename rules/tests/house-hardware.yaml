@@ -27,6 +27,7 @@ tests:
                 description: >-
                   ECC memory found an error that it could not correct. What was read from there is
                   wrong, and may already be on a disk.
+                condition: 'sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0'
                 runbook_url: "/runbooks/EccUncorrected"
       - {alertname: EccUncorrected, eval_time: 3h20m, exp_alerts: []}
 
@@ -50,6 +51,7 @@ tests:
                   See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and
                   put it back. If the errors return, replace it.
                 description: "ECC memory corrected these errors, so no data is wrong yet."
+                condition: 'floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10'
                 runbook_url: "/runbooks/EccCorrected"
 
   - name: an NVMe disk is close to its limit
@@ -80,6 +82,7 @@ tests:
                   Check that all fans turn and that dust does not block the air. Then see what keeps the
                   host busy: `top`.
                 description: "At its limit the device slows down or switches itself off."
+                condition: 'max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5)'
                 runbook_url: "/runbooks/HostTooHot"
 
   - name: a link becomes slower
@@ -105,4 +108,5 @@ tests:
                 description: >-
                   One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and
                   volumes on the network get ten times slower.
+                condition: 'node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])'
                 runbook_url: "/runbooks/HostLinkSlow"

@@ -29,6 +29,7 @@ tests:
                 over: "web/dump: failing job alert cleared"
                 action: "Read the log of the last run: `kubectl -n web get jobs`, then `kubectl -n web logs job/NAME`."
                 description: "This CronJob was started, and has not succeeded since."
+                condition: 'max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1)'
                 runbook_url: "/runbooks/CronJobFailing"
           - exp_labels: {cronjob: new, namespace: web, severity: warning}
             exp_annotations:
@@ -38,6 +39,7 @@ tests:
                 over: "web/new: failing job alert cleared"
                 action: "Read the log of the last run: `kubectl -n web get jobs`, then `kubectl -n web logs job/NAME`."
                 description: "This CronJob was started, and has not succeeded since."
+                condition: 'max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1)'
                 runbook_url: "/runbooks/CronJobFailing"
       - alertname: CronJobFailing
         eval_time: 51h

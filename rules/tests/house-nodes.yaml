@@ -26,6 +26,7 @@ tests:
                 over: "pi-3: lost node alert cleared"
                 action: "Check whether the host is up: `ping pi-3`. If it is, see why: `kubectl describe node pi-3`."
                 description: "Kubernetes starts the pods on other nodes, except those with a volume on this one."
+                condition: 'max by (instance) (label_replace(kube_node_status_condition{condition="Ready",status="true"} == 0 unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))'
                 runbook_url: "/runbooks/KubeNodeDown"
 
   - name: a full node stops pods
@@ -52,6 +53,7 @@ tests:
                 description: >-
                   The node has less disk space left than Kubernetes keeps in reserve. The stopped pods
                   start elsewhere, and the next node may be full soon.
+                condition: 'max by (instance, condition) (label_replace(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"} == 1, "instance", "$1", "node", "(.+)"))'
                 runbook_url: "/runbooks/KubeNodeEvicting"
           - exp_labels: {condition: MemoryPressure, instance: pi-2, severity: warning}
             exp_annotations:
@@ -65,6 +67,7 @@ tests:
                 description: >-
                   The node has less memory left than Kubernetes keeps in reserve. The stopped pods start
                   elsewhere, and the next node may be full soon.
+                condition: 'max by (instance, condition) (label_replace(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"} == 1, "instance", "$1", "node", "(.+)"))'
                 runbook_url: "/runbooks/KubeNodeEvicting"
 
   - name: DNS fails for a tenth of the queries and more
@@ -91,6 +94,7 @@ tests:
                 description: >-
                   CoreDNS cannot answer (SERVFAIL). Apps that need another name than those in the
                   cluster fail or get slow.
+                condition: '100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > 0.2'
                 runbook_url: "/runbooks/ClusterDnsFailing"
 
   - name: a few failures in a quiet night

@@ -24,6 +24,7 @@ tests:
                   See which bucket is large: `mc du --depth 2 ALIAS`. Delete old backups with the tool
                   that made them.
                 description: "Whatever is stored there cannot be written when it is full."
+                condition: '100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < 5'
                 runbook_url: "/runbooks/MinioFull"
       - {alertname: MinioDriveOffline, eval_time: 10m, exp_alerts: []}
       - alertname: MinioDriveOffline
@@ -37,6 +38,7 @@ tests:
                 over: "minio: MinIO drive alert cleared"
                 action: "See which drive it is: `mc admin info ALIAS`. Then check whether its disk is mounted."
                 description: "MinIO spreads data over its drives and survives the loss of some."
+                condition: 'max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count) > 0'
                 runbook_url: "/runbooks/MinioDriveOffline"
 
   - name: the new metrics

@@ -25,6 +25,7 @@ tests:
                   Find the mistake: `promtool check config /etc/prometheus/prometheus.yml`, or `amtool
                   check-config /etc/prometheus/alertmanager.yml`.
                 description: "New rules and targets are not in use. After a restart, the program will not start at all."
+                condition: 'min by (job, instance) (prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful) == 0'
                 runbook_url: "/runbooks/ConfigRejected"
           - exp_labels: {instance: "pi-1:9093", job: alertmanager, severity: warning}
             exp_annotations:
@@ -36,6 +37,7 @@ tests:
                   Find the mistake: `promtool check config /etc/prometheus/prometheus.yml`, or `amtool
                   check-config /etc/prometheus/alertmanager.yml`.
                 description: "New rules and targets are not in use. After a restart, the program will not start at all."
+                condition: 'min by (job, instance) (prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful) == 0'
                 runbook_url: "/runbooks/ConfigRejected"
 
   - name: an exporter does not respond
@@ -65,4 +67,5 @@ tests:
                   The targets page of Prometheus (`/targets`) has the error. Start the exporter, or
                   remove the target from `prometheus.yml`.
                 description: "Prometheus has had no metrics from this target for 15 min."
+                condition: 'max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0 unless on (job) up{job=~"kubelet|apiserver"} == 1'
                 runbook_url: "/runbooks/ScrapeFailing"

@@ -28,6 +28,7 @@ tests:
               description: >-
                 The file system found damaged data within the last day. Many systems then stop all writing, although the disk
                 still looks writable.
+              condition: 'time() - house_filesystem_last_error_timestamp_seconds < 86400'
               runbook_url: /runbooks/DiskErrors
       - {alertname: DiskErrors, eval_time: 1h, exp_alerts: []}
       - {alertname: EccNotReported, eval_time: 55m, exp_alerts: []}
@@ -45,6 +46,7 @@ tests:
               description: >-
                 The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that
                 were corrected nor those that were not.
+              condition: 'house_ecc_reported == 0'
               runbook_url: /runbooks/EccNotReported
       - {alertname: EccNotReported, eval_time: 2h, exp_alerts: []}
 
@@ -81,6 +83,7 @@ tests:
                     before the battery is empty: `systemctl poweroff`.
                   description: >-
                     The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
+                  condition: 'house_ups_status{status="OB"} == 1'
                   runbook_url: /runbooks/MainsLost
       - alertname: MainsLost
         eval_time: 20m
@@ -104,6 +107,7 @@ tests:
               over: "rack: low battery alert cleared"
               action: "Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`."
               description: There is no mains power, and the battery lasts only for a few minutes.
+              condition: 'house_ups_status{status="LB"} == 1'
               runbook_url: /runbooks/UpsBatteryLow
       - {alertname: UpsSilent, eval_time: 15m, exp_alerts: []}
       - alertname: UpsSilent
@@ -119,6 +123,7 @@ tests:
                 again helps.
               description: >-
                 Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
+              condition: 'house_ups_up == 0'
               runbook_url: /runbooks/UpsSilent
 
   - name: a worn battery
@@ -139,6 +144,7 @@ tests:
                 Order the battery for this model; most can be replaced while the UPS runs. Then start a test:
                 `upscmd rack test.battery.start`.
               description: The UPS has tested its battery and asks for a new one.
+              condition: 'house_ups_status{status="RB"} == 1'
               runbook_url: /runbooks/UpsBatteryOld
 
   # The gateway dies, then only the line, then only DNS, then only a website. Each time everything above it fails too.
@@ -176,6 +182,7 @@ tests:
               action: >-
                 Look at the gateway's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
               description: Neither the gateway nor anything outside of the house answers.
+              condition: 'max(house_probe_success{layer="gateway"}) == 0'
               runbook_url: /runbooks/GatewayDown
       - alertname: InternetDown
         eval_time: 30m
@@ -189,6 +196,7 @@ tests:
                 Look at the lights of the modem and restart it. If that does not help, ask the provider about an outage.
               description: >-
                 Backups to other places, certificates and updates have to wait, and so do these messages.
+              condition: 'max(house_probe_success{layer="internet"}) == 0'
               runbook_url: /runbooks/InternetDown
       - alertname: DnsDown
         eval_time: 50m
@@ -202,6 +210,7 @@ tests:
                 Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.
               description: >-
                 For most programs this is the same as no internet: websites do not open, and images are not pulled.
+              condition: 'max(house_probe_success{layer="dns"}) == 0'
               runbook_url: /runbooks/DnsDown
       - alertname: WebsiteDown
         eval_time: 75m
@@ -216,6 +225,7 @@ tests:
                   See how it fails: `curl -vk https://cloud.example.org`. An error 502 or 503 comes from the ingress: its pod does not
                   run.
                 description: It does not answer, or answers with an error.
+                condition: 'house_probe_success{layer="web"} == 0'
                 runbook_url: /runbooks/WebsiteDown
       - {alertname: GatewayDown, eval_time: 30m, exp_alerts: []}
       - {alertname: InternetDown, eval_time: 10m, exp_alerts: []}
@@ -259,6 +269,7 @@ tests:
                 action: >-
                   See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.
                 description: Certificates are renewed weeks before their end. This one was not.
+                condition: 'house_certificate_expiry_timestamp_seconds - time() < 7 * 86400'
                 runbook_url: /runbooks/WebsiteCertExpiring
           - exp_labels: {severity: warning, target: mail}
             exp_annotations:

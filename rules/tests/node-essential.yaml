@@ -35,6 +35,7 @@ tests:
                 description: >-
                   Kubernetes does not account for swapped memory: instead of one pod being killed, the whole node gets slow.
                   MicroK8s does not refuse to run with swap.
+                condition: 'node_conformity_ok{check="swap_off"} == 0'
                 runbook_url: /runbooks/NodeSwapOn
       - {alertname: NodeSwapOn, eval_time: 6m30s, exp_alerts: []}
 
@@ -98,6 +99,7 @@ tests:
                 description: >-
                   Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and
                   certificates.
+                condition: 'min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0'
                 runbook_url: /runbooks/NodeHostnameMismatch
           - exp_labels: {severity: warning, job: e, instance: pi-2}
             exp_annotations:
@@ -138,5 +140,6 @@ tests:
               action: >-
                 Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.
               description: Without it the kubelet may not start, and one pod can use all the memory of the node.
+              condition: 'node_conformity_ok{check="cgroup_memory"} == 0'
               runbook_url: /runbooks/NodeMemoryCgroupOff
       - {alertname: NodeMemoryCgroupOff, eval_time: 22m, exp_alerts: []}

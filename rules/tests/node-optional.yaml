@@ -26,6 +26,7 @@ tests:
               over: "odrerir: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
               description: "Swap is off now, but something on this host turns it on at boot."
+              condition: 'node_conformity_ok{check="swap_stays_off"} == 0'
               runbook_url: /runbooks/NodeSwapWillReturn
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: pi-3, check: swap_stays_off}
             exp_annotations:
@@ -34,6 +35,7 @@ tests:
               over: "pi-3: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
               description: "Swap is off now, but something on this host turns it on at boot."
+              condition: 'node_conformity_ok{check="swap_stays_off"} == 0'
               runbook_url: /runbooks/NodeSwapWillReturn
       - alertname: NodeSwapWillReturn
         eval_time: 4h10m
@@ -45,6 +47,7 @@ tests:
               over: "pi-3: swap after reboot alert cleared"
               action: "Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands."
               description: "Swap is off now, but something on this host turns it on at boot."
+              condition: 'node_conformity_ok{check="swap_stays_off"} == 0'
               runbook_url: /runbooks/NodeSwapWillReturn
 
   - name: two hosts of one card
@@ -77,6 +80,7 @@ tests:
               description: >-
                 An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts
                 for one.
+              condition: 'count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1'
               runbook_url: /runbooks/NodeMachineIdDuplicate
 
   - name: what a node boots with
@@ -105,6 +109,7 @@ tests:
               action: "Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot."
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
+              condition: 'node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0'
               runbook_url: /runbooks/NodeNotConform
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-4, check: kernel_64bit}
             exp_annotations:
@@ -116,6 +121,7 @@ tests:
                 4 KiB. Then reboot.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
+              condition: 'node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0'
               runbook_url: /runbooks/NodeNotConform
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-3, check: page_size_expected}
             exp_annotations:
@@ -127,4 +133,5 @@ tests:
                 4 KiB. Then reboot.
               description: >-
                 The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
+              condition: 'node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0'
               runbook_url: /runbooks/NodeNotConform

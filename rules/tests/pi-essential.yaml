@@ -33,6 +33,7 @@ tests:
                 description: >-
                   The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD
                   card or resets the board.
+                condition: 'increase(rpi_throttle_events_total{condition="under_voltage"}[10m]) > 0 or rpi_throttle_active{condition="under_voltage"} == 1'
                 runbook_url: /runbooks/PiUnderVoltage
       - alertname: PiUnderVoltage
         eval_time: 2m
@@ -106,6 +107,7 @@ tests:
                 description: >-
                   The firmware runs the CPU slower than Linux asks for. Everything on this board is slow, and tools such as
                   `top` still show full speed.
+                condition: 'rpi_throttle_active{condition!="under_voltage"} == 1'
                 runbook_url: /runbooks/PiThrottled
       - {alertname: PiThrottled, eval_time: 15m, exp_alerts: []}
 
@@ -201,6 +203,7 @@ tests:
                 action: "Open the case or point a fan at the board. Then see what uses the CPU: `top`."
                 description: >-
                   The CPU is at its temperature limit and runs as slowly as it can. At 110 °C the board switches itself off.
+                condition: 'rpi_temperature_celsius >= ignoring (limit) rpi_temperature_limit_celsius{limit="throttle_hard"} - 1'
                 runbook_url: /runbooks/PiTooHot
       - alertname: PiTooHot
         eval_time: 2m30s

@@ -32,6 +32,7 @@ tests:
               description: >-
                 The firmware records that the voltage was too low at least once since boot. The exporter itself has seen no
                 drop.
+              condition: 'rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1 unless rpi_throttle_events_total{condition="under_voltage"} > 0'
               runbook_url: /runbooks/PiUnderVoltageSinceBoot
       - {alertname: PiUnderVoltageSinceBoot, eval_time: 15m, exp_alerts: []}
 
@@ -65,6 +66,7 @@ tests:
               action: >-
                 Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
               description: "Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one."
+              condition: 'floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < 80'
               runbook_url: /runbooks/PiClockBelowRequested
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2}
             exp_annotations:
@@ -74,6 +76,7 @@ tests:
               action: >-
                 Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
               description: "Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one."
+              condition: 'floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < 80'
               runbook_url: /runbooks/PiClockBelowRequested
       - alertname: PiClockBelowRequested
         eval_time: 25m
@@ -86,6 +89,7 @@ tests:
               action: >-
                 Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.
               description: "Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one."
+              condition: 'floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < 80'
               runbook_url: /runbooks/PiClockBelowRequested
 
   - name: warm for ten minutes
@@ -109,6 +113,7 @@ tests:
               over: "odrerir: warm CPU alert cleared"
               action: "Clean the fan and vents, and check that the fan spins."
               description: "A few degrees more, and the firmware slows the CPU down."
+              condition: 'max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75'
               runbook_url: /runbooks/PiHot
       - {alertname: PiHot, eval_time: 40m, exp_alerts: []}
 
@@ -133,6 +138,7 @@ tests:
               over: "pi-3: soft temperature limit alert cleared"
               action: "Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot."
               description: "The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink."
+              condition: 'rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)'
               runbook_url: /runbooks/PiSoftTempLimit
       - {alertname: PiSoftTempLimit, eval_time: 35m, exp_alerts: []}
 
@@ -161,6 +167,7 @@ tests:
               over: "odrerir: fan pwmfan, not spinning alert cleared"
               action: "Look at the fan. If it does not spin, check its plug and whether something blocks it."
               description: "The fan is switched on but has not turned for a minute, and the CPU is getting warmer."
+              condition: 'rpi_fan_stalled == 1'
               runbook_url: /runbooks/PiFanStalled
       - {alertname: PiFanGone, eval_time: 20m, exp_alerts: []}
       - alertname: PiFanGone
@@ -173,6 +180,7 @@ tests:
               over: "odrerir: missing fan alert cleared"
               action: "Push the plug in until it clicks, then reboot: the fan is only detected at boot."
               description: "This board had a fan within the last day and has now booted without it."
+              condition: 'rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1'
               runbook_url: /runbooks/PiFanGone
 
   - name: less than 4.8 V for 10 min, and a dip of one
@@ -195,6 +203,7 @@ tests:
               action: "Use a shorter cable, or give the USB disks their own power supply."
               description: >-
                 The board has had less than 4.8 V for 10 min, 5 V is normal. Some boards already slow down at 4.75 V.
+              condition: 'max_over_time(rpi_supply_volts[5m]) < 4.8'
               runbook_url: /runbooks/PiSupplyLow
       - {alertname: PiSupplyLow, eval_time: 50m, exp_alerts: []}
 
@@ -224,6 +233,7 @@ tests:
               description: >-
                 This is what the power supply and the board agreed on at boot. A board that is powered through its pins
                 always shows 3 A.
+              condition: 'rpi_psu_max_current_amperes < 5 unless on (job, instance) rpi_usb_max_current_enabled == 1'
               runbook_url: /runbooks/PiPsuWeak
 
   - name: why it reset, for an hour after boot
@@ -256,6 +266,7 @@ tests:
               over: "pi-2: reset alert cleared"
               action: "Check fan, dust and airflow."
               description: "The board's power chip records why it last reset the board."
+              condition: 'max by (job, instance, cause) (rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"}) == 1 and on (job, instance) time() - node_conformity_boot_timestamp_seconds < 3600'
               runbook_url: /runbooks/PiResetByPower
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odrerir, cause: under_voltage}
             exp_annotations:
@@ -264,6 +275,7 @@ tests:
               over: "odrerir: reset alert cleared"
               action: "Check the cable first, then the power supply, then USB disks."
               description: "The board's power chip records why it last reset the board."
+              condition: 'max by (job, instance, cause) (rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"}) == 1 and on (job, instance) time() - node_conformity_boot_timestamp_seconds < 3600'
               runbook_url: /runbooks/PiResetByPower
       - {alertname: PiResetByPower, eval_time: 1h1m, exp_alerts: []}
 
@@ -288,6 +300,7 @@ tests:
               over: "odrerir: clock battery alert cleared"
               action: "Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable."
               description: "The battery that keeps the clock running while the board is off is almost empty."
+              condition: 'rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4'
               runbook_url: /runbooks/PiRtcCellLow
 
   - name: a sensor that a kernel update took, one that was never there, one of another role
@@ -313,6 +326,7 @@ tests:
               description: >-
                 Without this sensor its alerts cannot fire. After a kernel update the usual cause is the permissions of a
                 device.
+              condition: 'max by (job, instance, role, source) (gjallarhorn_source_up{role="pi"}) == 0 and max by (job, instance, role, source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1'
               runbook_url: /runbooks/PiSensorLost
 
   - name: a sampler that stands still, and one that does not
@@ -338,4 +352,5 @@ tests:
               description: >-
                 The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of
                 date.
+              condition: 'max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > 30'
               runbook_url: /runbooks/PiSamplerStale

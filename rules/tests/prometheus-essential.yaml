@@ -45,6 +45,7 @@ tests:
                 description: >-
                   Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert
                   can fire.
+                condition: 'increase(prometheus_tsdb_compactions_failed_total[3h]) > 0'
                 runbook_url: >-
                   /runbooks/PrometheusNotStoring
       - {alertname: PrometheusNotStoring, eval_time: 4h, exp_alerts: []}
@@ -69,5 +70,6 @@ tests:
                   Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router,
                   compare the token on both sides: `gjallarhorn-router check`.
                 description: "Alertmanager has failed to deliver by webhook for 15 min. It keeps trying."
+                condition: 'increase(alertmanager_notifications_failed_total[10m]) > 0'
                 runbook_url: >-
                   /runbooks/AlertmanagerNotSending

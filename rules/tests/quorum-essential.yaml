@@ -106,6 +106,7 @@ tests:
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
+              condition: 'max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3'
               runbook_url: /runbooks/QuorumNoTolerance
       - {alertname: HaStatusLies, eval_time: 11m45s, exp_alerts: []}
       - alertname: HaStatusLies
@@ -121,6 +122,7 @@ tests:
               description: >-
                 `microk8s status` says "high-availability: yes" as long as three members have the voter role, even if they
                 are down.
+              condition: 'max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by (cluster) (quorum_ha) == 0'
               runbook_url: /runbooks/HaStatusLies
       - {alertname: VoterDown, eval_time: 11m45s, exp_alerts: []}
       - alertname: VoterDown
@@ -136,6 +138,7 @@ tests:
               description: >-
                 A voter of the cluster's datastore is not responding. If there is a standby, it takes over within half a
                 minute.
+              condition: 'max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster) (quorum_voters)'
               runbook_url: /runbooks/VoterDown
       - {alertname: QuorumLost, eval_time: 19m, exp_alerts: []}
       - {alertname: HaNotEnabled, eval_time: 19m, exp_alerts: []}
@@ -209,6 +212,7 @@ tests:
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
       - {alertname: QuorumLost, eval_time: 14m, exp_alerts: []}
 
@@ -262,6 +266,7 @@ tests:
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
 
   - name: a voter whose disk is full answers as if it were well
@@ -338,6 +343,7 @@ tests:
                 other node.
               description: >-
                 This voter answers on the network but does not store anything. It is no help when another voter fails.
+              condition: 'quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > 1024'
               runbook_url: /runbooks/VoterLagging
       - alertname: QuorumNoTolerance
         eval_time: 10m
@@ -353,6 +359,7 @@ tests:
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
+              condition: 'max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3'
               runbook_url: /runbooks/QuorumNoTolerance
       - {alertname: VoterDown, eval_time: 9m, exp_alerts: []}
       - {alertname: StoreFrozen, eval_time: 9m, exp_alerts: []}
@@ -401,6 +408,7 @@ tests:
                 other node.
               description: >-
                 This voter answers on the network but does not store anything. It is no help when another voter fails.
+              condition: 'quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > 1024'
               runbook_url: /runbooks/VoterLagging
 
   - name: a leader is there and nothing is stored
@@ -451,6 +459,7 @@ tests:
               action: "Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything."
               description: >-
                 The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write.
+              condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: /runbooks/StoreFrozen
 
   - name: a voter that stays behind is named, since only its restart helps
@@ -488,6 +497,7 @@ tests:
                 write, most often since its disk was full for a moment.
               description: >-
                 The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write.
+              condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: /runbooks/StoreFrozen
       - alertname: QuorumLost
         eval_time: 5m
@@ -501,6 +511,7 @@ tests:
               description: >-
                 Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved
                 or changed.
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
       - alertname: QuorumNoTolerance
         eval_time: 10m
@@ -516,6 +527,7 @@ tests:
                 `gjallarhorn-exporter safe-to-stop NODE`.
               description: >-
                 Just enough voters are left for a quorum. `microk8s status` still says "high-availability: yes".
+              condition: 'max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3'
               runbook_url: /runbooks/QuorumNoTolerance
 
   - name: a store that stands still without a leader is told by another name
@@ -628,6 +640,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: mute}
             exp_annotations:
@@ -639,6 +652,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: off}
             exp_annotations:
@@ -650,6 +664,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: small}
             exp_annotations:
@@ -661,6 +676,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: two}
             exp_annotations:
@@ -672,6 +688,7 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled
           - exp_labels: {severity: warning, cluster: unpromoted}
             exp_annotations:
@@ -683,4 +700,5 @@ tests:
                 on by itself.
               description: >-
                 The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled

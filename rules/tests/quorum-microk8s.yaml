@@ -29,6 +29,7 @@ tests:
               over: "microk8s: Kubernetes down alert cleared"
               action: "On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
       - {alertname: StoreFrozen, eval_time: 10m}
       - {alertname: ApiServerDown, eval_time: 10m}
@@ -58,6 +59,7 @@ tests:
               over: "microk8s: frozen datastore alert cleared"
               action: "On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`."
               description: "The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write."
+              condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: "/runbooks/StoreFrozen"
       - alertname: KubernetesDown
         eval_time: 10m
@@ -69,6 +71,7 @@ tests:
               over: "microk8s: Kubernetes down alert cleared"
               action: "On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
 
   - name: a lost quorum explains Kubernetes
@@ -105,6 +108,7 @@ tests:
               over: "microk8s: Kubernetes down alert cleared"
               action: "On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
 
   - name: one API server is down, but not the one whose host is down or that another exporter reaches
@@ -131,6 +135,7 @@ tests:
               over: "microk8s: pi-2, API server alert cleared"
               action: "On pi-2: `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`."
               description: "The API server on this node is not ready, although the host is up. Another node still has one."
+              condition: 'max by (node) (quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/ApiServerDown"
       - {alertname: ApiServerDown, eval_time: 14m}
       - {alertname: KubernetesDown, eval_time: 10m}
@@ -154,6 +159,7 @@ tests:
               over: "microk8s: version skew alert cleared"
               action: "See the versions and the order: `gjallarhorn-exporter explain quorum`. Upgrade by one minor version at a time."
               description: "API servers may differ by one minor version. A worker may be up to three older than they are, and never newer."
+              condition: 'min by (cluster) (quorum_kubernetes_version_supported) == 0'
               runbook_url: "/runbooks/VersionSkewUnsupported"
 
   - name: the lists differ, no node, and another alert explains pi-3
@@ -174,6 +180,7 @@ tests:
               over: "microk8s: pi-2, node list alert cleared"
               action: "Compare the two lists: `gjallarhorn-exporter explain quorum`."
               description: "`kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows."
+              condition: 'quorum_kubernetes_node_mismatch == 1'
               runbook_url: "/runbooks/NodeListMismatch"
               nodes: "pi-2"
 
@@ -193,6 +200,7 @@ tests:
               over: "microk8s: pi-2, node list alert cleared"
               action: "Compare the two lists: `gjallarhorn-exporter explain quorum`."
               description: "`kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows."
+              condition: 'quorum_kubernetes_node_mismatch == 1'
               runbook_url: "/runbooks/NodeListMismatch"
               nodes: "pi-2"
 
@@ -215,6 +223,7 @@ tests:
               over: "microk8s: pi-2, node list alert cleared"
               action: "Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node pi-2`."
               description: "`kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows."
+              condition: 'quorum_kubernetes_node_mismatch == 1'
               runbook_url: "/runbooks/NodeListMismatch"
               nodes: "pi-2"
 
@@ -236,6 +245,7 @@ tests:
               over: "microk8s: pi-4, role label alert cleared"
               action: "Remove it: `microk8s kubectl label node pi-4 node-role.kubernetes.io/control-plane- node-role.kubernetes.io/master-`."
               description: "A label does not change what a node does. Whoever trusts it misjudges HA, or restarts a voter as if it were a worker."
+              condition: 'min by (cluster, node) (quorum_kubernetes_labels_ok) == 0'
               runbook_url: "/runbooks/NodeRoleLabelWrong"
               nodes: "pi-4"
 
@@ -263,6 +273,7 @@ tests:
               over: "microk8s: pi-1, Node not ready alert cleared"
               action: "See why: `microk8s kubectl describe node pi-1`. On pi-1: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`."
               description: "Kubernetes starts its pods on other nodes, except those with a volume on this one."
+              condition: 'quorum_kubernetes_node_ready == 0'
               runbook_url: "/runbooks/NodeNotReady"
       - {alertname: NodeNotReady, eval_time: 19m}
 
@@ -284,6 +295,7 @@ tests:
               over: "microk8s: pi-1, API server alert cleared"
               action: "On pi-1: `sudo microk8s refresh-certs -e server.crt`."
               description: "The API server on this node is not ready, although the host is up. Another node still has one."
+              condition: 'max by (node) (quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/ApiServerDown"
       - alertname: KubernetesDown
         eval_time: 18m
@@ -295,6 +307,7 @@ tests:
               over: "microk8s: Kubernetes down alert cleared"
               action: "On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "No API server is ready. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_api_server_ready) == 0'
               runbook_url: "/runbooks/KubernetesDown"
 
   - name: a voter with damaged files is not told to start
@@ -319,5 +332,6 @@ tests:
               over: "microk8s: lost HA alert cleared"
               action: "A start does not repair pi-3: let it leave and join again, as the runbook says. Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`."
               description: "Just enough voters are left for a quorum. `microk8s status` still says \"high-availability: yes\"."
+              condition: 'max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3'
               runbook_url: "/runbooks/QuorumNoTolerance"
               nodes: pi-3

@@ -31,6 +31,7 @@ tests:
               over: "microk8s: lost quorum alert cleared"
               action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
       - alertname: SeparateCluster
         eval_time: 20m
@@ -42,6 +43,7 @@ tests:
               over: "microk8s: pi-4, separate cluster alert cleared"
               action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
+              condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
 
   - name: nor does it lag behind, or hide a log that does not grow
@@ -119,6 +121,7 @@ tests:
               over: "microk8s: lost quorum alert cleared"
               action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
       - alertname: SeparateCluster
         eval_time: 20m
@@ -130,6 +133,7 @@ tests:
               over: "microk8s: pi-1, separate cluster alert cleared"
               action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
+              condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
           - exp_labels: {severity: warning, cluster: microk8s, job: e, instance: pi-2}
             exp_annotations:
@@ -138,6 +142,7 @@ tests:
               over: "microk8s: pi-2, separate cluster alert cleared"
               action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
+              condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
 
   - name: two clusters of three with one name, and two hosts of one are switched off
@@ -172,6 +177,7 @@ tests:
               over: "microk8s: lost quorum alert cleared"
               action: "Start the nodes that are down, one by one. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
       - {alertname: VoterLagging, eval_time: 20m, exp_alerts: []}
       - alertname: SeparateCluster
@@ -184,6 +190,7 @@ tests:
               over: "microk8s: separate cluster alert cleared"
               action: "To let a node join: `microk8s add-node` on a member, and the printed command on the node. To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes."
               description: "Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left."
+              condition: 'count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1'
               runbook_url: /runbooks/SeparateCluster
 
   - name: a member that is left with the old certificate is no cluster
@@ -231,6 +238,7 @@ tests:
               over: "microk8s: lost quorum alert cleared"
               action: "A start does not repair pi-1: run `gjallarhorn-exporter explain quorum` there. Do not run `microk8s leave`, `remove-node` or `reset`."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
       - {alertname: SeparateCluster, eval_time: 20m, exp_alerts: []}
       - {alertname: HaNotEnabled, eval_time: 20m, exp_alerts: []}
@@ -262,6 +270,7 @@ tests:
               over: "microk8s: HA off alert cleared"
               action: "Find the reason: `gjallarhorn-exporter explain quorum`. With three nodes and the `ha-cluster` addon, HA turns on by itself."
               description: "The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails."
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled
 
   - name: three voters and a worker
@@ -304,6 +313,7 @@ tests:
               over: "microk8s: member pi-4, not responding alert cleared"
               action: "On pi-4: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `microk8s remove-node 10.0.0.4 --force`."
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
+              condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
           - exp_labels: {severity: warning, cluster: microk8s, node: pi-5, instance: pi-5}
             exp_annotations:
@@ -312,6 +322,7 @@ tests:
               over: "microk8s: member pi-5, not responding alert cleared"
               action: "On pi-5: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `microk8s remove-node pi-5 --force`."
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
+              condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
 
   - name: certificates that end
@@ -334,6 +345,7 @@ tests:
               over: "microk8s: cluster.crt, certificate expiry alert cleared"
               action: "On pi-1, pi-2: renew it as the runbook says. `microk8s refresh-certs` alone is not enough."
               description: "All members have this certificate, so they all reject each other from the same minute on."
+              condition: 'floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30'
               runbook_url: /runbooks/CertExpiring
           - exp_labels: {severity: warning, cluster: microk8s, file: front-proxy-client.crt}
             exp_annotations:
@@ -342,6 +354,7 @@ tests:
               over: "microk8s: front-proxy-client.crt, certificate expiry alert cleared"
               action: "On pi-2: `sudo microk8s refresh-certs -e front-proxy-client.crt`, one node at a time."
               description: "Without it, `kubectl top` and other extensions of the API fail."
+              condition: 'floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30'
               runbook_url: /runbooks/CertExpiring
 
   - name: nothing is written although the disk has space
@@ -363,4 +376,5 @@ tests:
               over: "microk8s: frozen datastore alert cleared"
               action: "On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`."
               description: "The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write, or Kubernetes does not run."
+              condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: /runbooks/StoreFrozen

@@ -29,6 +29,7 @@ tests:
                 19001 and the certificate.
               description: >-
                 The leader should replace a failed voter with a standby within half a minute, and has not done so.
+              condition: 'max by (cluster) (quorum_members_online{role="standby"}) > 0 and on (cluster) max by (cluster) (quorum_voters_online) < 3'
               runbook_url: /runbooks/VoterNotPromoted
       - {alertname: VoterNotPromoted, eval_time: 15m, exp_alerts: []}
 
@@ -53,6 +54,7 @@ tests:
                 Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD
                 cards.
               description: "The cluster keeps losing its leader because it answers too late, most often because of its disk."
+              condition: 'floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= 4'
               runbook_url: /runbooks/LeaderFlapping
       - {alertname: LeaderFlapping, eval_time: 35m, exp_alerts: []}
 
@@ -82,6 +84,7 @@ tests:
               description: >-
                 Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do,
                 the changes of one get lost.
+              condition: 'count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1'
               runbook_url: /runbooks/SplitView
       - {alertname: SplitView, eval_time: 7m, exp_alerts: []}
       - alertname: SplitView
@@ -96,6 +99,7 @@ tests:
               description: >-
                 Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do,
                 the changes of one get lost.
+              condition: 'count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1'
               runbook_url: /runbooks/SplitView
 
   - name: a way that is closed in one direction, and a node that is simply down
@@ -122,6 +126,7 @@ tests:
               action: >-
                 On pi-1: `nc -vz pi-2 19001` and `ip route get pi-2`.
               description: "The connection between two members is blocked. The cluster may stop when the leader changes."
+              condition: 'quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up) == 1'
               runbook_url: /runbooks/PartialPartition
 
   - name: another list of members
@@ -144,6 +149,7 @@ tests:
               action: >-
                 On pi-2: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
               description: "A voter or standby should have the leader's member list within seconds."
+              condition: 'max by (cluster, node) (quorum_peer_table_differs) == 1'
               runbook_url: /runbooks/RoleTableDiffers
 
   - name: removed and running, removed and gone, a member
@@ -174,6 +180,7 @@ tests:
               action: >-
                 On pi-2: `microk8s leave`.
               description: "The node is running, but the leader does not list it as a member."
+              condition: 'max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 1'
               runbook_url: /runbooks/RemovedNodeRunning
 
   - name: failure domains that are set, and ones that are not
@@ -203,6 +210,7 @@ tests:
                 See which node is in which domain: `gjallarhorn-exporter explain quorum`. Three domains with one voter each
                 survive the loss of one.
               description: "Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails."
+              condition: 'max by (cluster) (quorum_domain_loss_tolerable) == 0 and on (cluster) max by (cluster) (quorum_failure_domains) > 1'
               runbook_url: /runbooks/DomainNotTolerated
 
   - name: one node with another certificate
@@ -228,6 +236,7 @@ tests:
               over: "microk8s: different certificates alert cleared"
               action: "Compare them: `sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt` on each node."
               description: "All nodes of a cluster need the same certificate and key."
+              condition: 'count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"} unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""})) > 1'
               runbook_url: /runbooks/CertMismatch
 
   - name: room for the log, in bytes and in parts
@@ -260,6 +269,7 @@ tests:
                 prune --all`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
+              condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'
               runbook_url: /runbooks/StoreDiskLow
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite}
             exp_annotations:
@@ -271,6 +281,7 @@ tests:
                 prune --all`.
               description: >-
                 dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
+              condition: 'quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes'
               runbook_url: /runbooks/StoreDiskLow
 
   - name: corrupt files and holes
@@ -299,6 +310,7 @@ tests:
                 files.
               description: >-
                 dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
+              condition: 'quorum_store_corrupt_files > 0'
               runbook_url: /runbooks/StoreCorrupt
       - {alertname: StoreGap, eval_time: 4m, exp_alerts: []}
       - alertname: StoreGap
@@ -313,6 +325,7 @@ tests:
                 Do not restart this node now. When the other voters are up, let it leave the cluster and join again
                 (runbook).
               description: "Log entries are missing on the disk of this node."
+              condition: 'quorum_store_gaps > 0'
               runbook_url: /runbooks/StoreGap
 
   - name: who a node says it is
@@ -342,6 +355,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
+              condition: 'quorum_identity_ok == 0'
               runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, cluster: microk8s, backend: dqlite, check: address_resolvable}
             exp_annotations:
@@ -352,6 +366,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
+              condition: 'quorum_identity_ok == 0'
               runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-4, cluster: microk8s, backend: dqlite, check: cluster_yaml_fresh}
             exp_annotations:
@@ -362,6 +377,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
+              condition: 'quorum_identity_ok == 0'
               runbook_url: /runbooks/IdentityBroken
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-3, cluster: microk8s, backend: dqlite, check: in_table}
             exp_annotations:
@@ -372,6 +388,7 @@ tests:
                 Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its
                 old address back.
               description: "The cluster files on this node do not match its address or its membership."
+              condition: 'quorum_identity_ok == 0'
               runbook_url: /runbooks/IdentityBroken
 
   - name: asynchronous disk requests
@@ -399,6 +416,7 @@ tests:
                 Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into
                 `/etc/sysctl.d/60-aio.conf`.
               description: "Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows."
+              condition: 'floor(100 * host_aio_requests / host_aio_requests_max) >= 90'
               runbook_url: /runbooks/AioExhausted
 
   - name: dqlite at a full core on one of two nodes
@@ -423,4 +441,5 @@ tests:
               action: >-
                 On pi-1: `iostat -x 5 3` and `free -m`. Then check the cluster: `gjallarhorn-exporter explain quorum`.
               description: "The datastore is permanently busy. Its voters answer late, which leads to leader elections."
+              condition: 'floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= 90'
               runbook_url: /runbooks/DqliteCpuHigh

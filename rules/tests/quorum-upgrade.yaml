@@ -23,6 +23,7 @@ tests:
               over: "microk8s: unfinished upgrade alert cleared"
               action: "See the versions and the order: `gjallarhorn-exporter explain quorum`. Before each node: `gjallarhorn-exporter safe-to-stop --wait NODE`."
               description: "The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that is asked."
+              condition: 'max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)'
               runbook_url: "/runbooks/UpgradeUnfinished"
       - alertname: UpgradeUnfinished
         eval_time: 1472m
@@ -34,5 +35,6 @@ tests:
               over: "microk8s: unfinished upgrade alert cleared"
               action: "See the versions and the order: `gjallarhorn-exporter explain quorum`. Before each node: `gjallarhorn-exporter safe-to-stop --wait NODE`."
               description: "The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that is asked."
+              condition: 'max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)'
               runbook_url: "/runbooks/UpgradeUnfinished"
       - {alertname: UpgradeUnfinished, eval_time: 1496m}

@@ -22,6 +22,7 @@ tests:
               over: "k3s: etcd NOSPACE alert cleared"
               action: "Run `etcdctl compact` and `etcdctl defrag` as the runbook says, then `etcdctl alarm disarm`."
               description: "etcd has raised the alarm NOSPACE. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max by (cluster, alarm) (quorum_alarm) == 1'
               runbook_url: /runbooks/EtcdAlarm
       - {alertname: EtcdAlarm, eval_time: 14m, exp_alerts: []}
       - alertname: EtcdAlarm
@@ -34,6 +35,7 @@ tests:
               over: "k3s: etcd CORRUPT alert cleared"
               action: "Stop and replace the member as the runbook says, then `etcdctl alarm disarm`."
               description: "etcd has raised the alarm CORRUPT. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max by (cluster, alarm) (quorum_alarm) == 1'
               runbook_url: /runbooks/EtcdAlarm
 
   - name: a voter and a learner are down
@@ -59,6 +61,7 @@ tests:
               action: "Bring back the node that is named: start its etcd, or read its log. Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`."
               description: "Just enough voters are left for a quorum."
               nodes: "pi-2"
+              condition: 'max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3'
               runbook_url: /runbooks/QuorumNoTolerance
       - alertname: VoterDown
         eval_time: 20m
@@ -71,6 +74,7 @@ tests:
               action: "On that node: start etcd, or switch it on. Do not restart any other node until it is back."
               description: "A voter of the cluster's datastore is not responding."
               nodes: "pi-2"
+              condition: 'max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster) (quorum_voters)'
               runbook_url: /runbooks/VoterDown
       - alertname: GhostMember
         eval_time: 20m
@@ -82,6 +86,7 @@ tests:
               over: "k3s: member pi-4, not responding alert cleared"
               action: "On pi-4: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: `etcdctl member remove ID`."
               description: "A member without a vote is not responding. It cannot take the place of a voter that fails."
+              condition: 'max by (node) (quorum_peer_up) == 0'
               runbook_url: /runbooks/GhostMember
 
   - name: no quorum
@@ -103,6 +108,7 @@ tests:
               over: "k3s: lost quorum alert cleared"
               action: "Start the nodes that are down, one by one. Do not remove members, reset the cluster or delete etcd's data."
               description: "Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed."
+              condition: 'max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0'
               runbook_url: /runbooks/QuorumLost
 
   - name: nothing is stored
@@ -122,6 +128,7 @@ tests:
               over: "k3s: frozen datastore alert cleared"
               action: "On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server."
               description: "The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write, or Kubernetes does not run."
+              condition: 'max(delta(quorum_raft_last_index[1m])) == 0'
               runbook_url: /runbooks/StoreFrozen
 
   - name: a voter that has caught up is healthy, and a learner may be behind
@@ -158,4 +165,5 @@ tests:
               over: "microk8s: HA off alert cleared"
               action: "Find the reason: `gjallarhorn-exporter explain quorum`. etcd needs three voters."
               description: "The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails."
+              condition: 'max(quorum_ha) == 0 and max(quorum_voters) < 3'
               runbook_url: /runbooks/HaNotEnabled

@@ -24,6 +24,7 @@ tests:
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
+              condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
       - {alertname: SmartDiskFailing, eval_time: 15m, exp_alerts: []}
 
@@ -51,6 +52,7 @@ tests:
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. ZFS has counted 14 errors on it. Its full report: `sudo smartctl -a /dev/sda`."
+              condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
           - exp_labels: {job: "gjallarhorn-exporter", instance: "odin:19134", severity: "warning", serial: "WD-0002", name: "serial …0002", pool: "tank", vdev: "mirror-0/b"}
             exp_annotations:
@@ -59,6 +61,7 @@ tests:
               over: "odin: disk (serial …0002) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sdb`."
+              condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: a disk that ZFS has just lost waits for the alert about its pool
@@ -80,6 +83,7 @@ tests:
               over: "odin: disk (serial …K7PZ) in pool tank, failing disk alert cleared"
               action: "Check that there is a good backup. Then connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sda`."
+              condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: smartctl_exporter has told of a disk in no pool before
@@ -100,6 +104,7 @@ tests:
               over: "odin: disk (serial …K7PZ), failing disk alert cleared"
               action: "Check that there is a good backup. Then copy what is on it to a new disk."
               description: "Disks that report this often stop within days or weeks. Model: WD40EFRX. Its full report: `sudo smartctl -a /dev/sda`."
+              condition: 'smart_disk_failing == 1'
               runbook_url: "/runbooks/SmartDiskFailing"
 
   - name: new bad sectors are the disk, CRC errors are the cable, and old ones are nothing
@@ -127,6 +132,7 @@ tests:
               over: "odin: disk (serial …K7PZ) in pool tank, new errors alert cleared"
               action: "Check the backup, then test the disk overnight: `sudo smartctl -t long /dev/sda`. If the count grows again, connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
               description: "The disk has counted more errors of its own within three days. In all: 8 pending, 40 reallocated. Model: WD40EFRX."
+              condition: 'smart_disk_errors_new{kind!="cable"} > 0'
               runbook_url: "/runbooks/SmartErrorsGrowing"
       - alertname: SmartCableErrors
         eval_time: 5m
@@ -138,6 +144,7 @@ tests:
               over: "odin: disk (serial …0002), cable alert cleared"
               action: "Switch the host off, then reseat or replace the data cable of this disk, or move the disk to another bay."
               description: "Data was damaged between the disk and its controller. A new disk would not help. Model: WD40EFRX."
+              condition: 'smart_disk_errors_new{kind="cable"} >= 2'
               runbook_url: "/runbooks/SmartCableErrors"
 
   - name: 58 degrees are hot for a hard disk and not for an SSD, which wears out
@@ -160,6 +167,7 @@ tests:
               over: "odin: disk (serial …K7PZ), heat alert cleared"
               action: "Check that the fans turn and that air reaches the disk. An NVMe disk may need a heat sink."
               description: "For 25 min the disk has been near or outside the limit of its temperature. That shortens its life. Model: WD40EFRX."
+              condition: 'smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}'
               runbook_url: "/runbooks/SmartDiskHot"
       - alertname: SmartDiskHot
         eval_time: 33m
@@ -171,6 +179,7 @@ tests:
               over: "odin: disk (serial …K7PZ), heat alert cleared"
               action: "Check that the fans turn and that air reaches the disk. An NVMe disk may need a heat sink."
               description: "For 25 min the disk has been near or outside the limit of its temperature. That shortens its life. Model: WD40EFRX."
+              condition: 'smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}'
               runbook_url: "/runbooks/SmartDiskHot"
       - {alertname: SmartDiskHot, eval_time: 37m, exp_alerts: []}
       - {alertname: SmartDiskWorn, eval_time: 20m, exp_alerts: []}
@@ -184,6 +193,7 @@ tests:
               over: "odin: disk (serial …0002), wear alert cleared"
               action: "Within the next weeks, copy what is on it to a new disk."
               description: "This SSD has used 90 % of the writes that it is made for. It may work for longer, or become read-only. Model: WD40EFRX."
+              condition: '100 * smart_disk_wear_ratio >= 90'
               runbook_url: "/runbooks/SmartDiskWorn"
 
   - name: a disk may sleep for a month, but not fail to answer for an hour
@@ -216,6 +226,7 @@ tests:
               over: "odin: disk (serial …K7PZ), old SMART data alert cleared"
               action: "See the reason: `gjallarhorn-exporter explain smart`. If the disk only sleeps, list it under `smart: wake:` in the configuration."
               description: "The health of this disk is unknown, and its other SMART alerts cannot fire. Model: WD40EFRX."
+              condition: 'smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > 8 * 86400'
               runbook_url: "/runbooks/SmartReadingOld"
           - exp_labels: {job: "gjallarhorn-exporter", instance: "odin:19134", severity: "warning", serial: "WD-0003", name: "serial …0003"}
             exp_annotations:
@@ -224,6 +235,7 @@ tests:
               over: "odin: disk (serial …0003), old SMART data alert cleared"
               action: "See the reason: `gjallarhorn-exporter explain smart`. If the disk only sleeps, list it under `smart: wake:` in the configuration."
               description: "The health of this disk is unknown, and its other SMART alerts cannot fire. Model: WD40EFRX."
+              condition: 'smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > 8 * 86400'
               runbook_url: "/runbooks/SmartReadingOld"
           - exp_labels: {job: "gjallarhorn-exporter", instance: "odin:19134", severity: "warning", serial: "WD-0004", name: "serial …0004"}
             exp_annotations:
@@ -232,4 +244,5 @@ tests:
               over: "odin: disk (serial …0004), old SMART data alert cleared"
               action: "See the reason: `gjallarhorn-exporter explain smart`. If the disk only sleeps, list it under `smart: wake:` in the configuration."
               description: "The health of this disk is unknown, and its other SMART alerts cannot fire. Model: WD40EFRX."
+              condition: 'smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > 8 * 86400'
               runbook_url: "/runbooks/SmartReadingOld"

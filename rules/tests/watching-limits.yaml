@@ -25,4 +25,5 @@ tests:
               description: >-
                 The role has more series than its limit, above all of zfs_vdev_errors_total. Alerts and dashboards cannot show what is not
                 on the exporter's page.
+              condition: 'gjallarhorn_series_dropped > 0'
               runbook_url: /runbooks/SeriesLeftOut

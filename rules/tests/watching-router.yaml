@@ -24,6 +24,7 @@ tests:
               description: >-
                 Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back. This mail
                 was sent by Alertmanager itself.
+              condition: 'up{job=~".*gjallarhorn-router.*"} == 0'
               runbook_url: /runbooks/RouterDown
       - {alertname: RouterDown, eval_time: 8m, exp_alerts: []}
 
@@ -44,6 +45,7 @@ tests:
               over: "prometheus: missing router job alert cleared"
               action: "Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-router`."
               description: "Alerts may still be delivered, but Prometheus does not monitor the router that delivers them."
+              condition: 'absent(up{job=~".*gjallarhorn-router.*"})'
               runbook_url: /runbooks/RouterDown
 
   - name: a message that waits for more than two minutes, a minute long; at exactly two minutes nothing is told
@@ -66,6 +68,7 @@ tests:
               action: "See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`."
               description: >-
                 The router cannot deliver to discord at the moment. It keeps retrying and marks the message as late.
+              condition: 'max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > 120'
               runbook_url: /runbooks/RouterOldestUndelivered
       - {alertname: RouterOldestUndelivered, eval_time: 7m, exp_alerts: []}
 
@@ -92,6 +95,7 @@ tests:
               description: >-
                 discord rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is
                 wrong. No alert gets there until this is fixed.
+              condition: 'min by (job, instance, target) (gjallarhorn_router_target_up) == 0'
               runbook_url: /runbooks/RouterTargetDown
 
   - name: a journal that cannot be written for a minute
@@ -114,6 +118,7 @@ tests:
               description: >-
                 Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the
                 router until the disk works.
+              condition: 'min by (job, instance) (gjallarhorn_router_journal_up) == 0'
               runbook_url: /runbooks/RouterJournalDown
       - {alertname: RouterJournalDown, eval_time: 6m30s, exp_alerts: []}
 
@@ -138,6 +143,7 @@ tests:
                 action: "Read the messages and the reason: `gjallarhorn-router explain`."
                 description: >-
                   The target rejected the message for good, or could not be reached for a whole day. Nobody was notified.
+                condition: 'max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))'
                 runbook_url: /runbooks/RouterDeadLetters
       - alertname: RouterDeadLetters
         eval_time: 2m30s

@@ -28,6 +28,7 @@ tests:
                 Check whether the host is up: `ping odin`. If it is, run there: `systemctl status gjallarhorn-exporter`.
               description: >-
                 Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.
+              condition: 'up{job=~".*gjallarhorn-exporter.*"} == 0'
               runbook_url: /runbooks/ExporterDown
       - {alertname: ExporterDown, eval_time: 14m, exp_alerts: []}
 
@@ -48,6 +49,7 @@ tests:
               over: "prometheus: missing exporter job alert cleared"
               action: "Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`."
               description: No alert about pools, boards or the cluster can fire.
+              condition: 'up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})'
               runbook_url: /runbooks/ExporterDown
 
   - name: a role that is gone fires after ten minutes; one that was never there does not
@@ -81,6 +83,7 @@ tests:
                 Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.
               description: >-
                 This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
+              condition: 'gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0'
               runbook_url: /runbooks/RoleMissing
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, role: quorum}
             exp_annotations:
@@ -91,6 +94,7 @@ tests:
               description: >-
                 The exporter monitored this on the host before and does not find it now. It was removed, or a container does
                 not see the host's files.
+              condition: 'gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0'
               runbook_url: /runbooks/RoleMissing
 
   - name: a call that hangs is one alert for all its pools, and outlives a restart of the exporter
@@ -125,6 +129,7 @@ tests:
               description: >-
                 A call from the exporter to ZFS does not return (pool_stats). Most often a disk or controller neither answers
                 nor reports an error.
+              condition: 'max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60'
               runbook_url: /runbooks/SourceBlocked
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: pi-2, role: pi, source: gencmd}
             exp_annotations:
@@ -135,6 +140,7 @@ tests:
               description: >-
                 A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and
                 alerts that need them cannot fire.
+              condition: 'max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60'
               runbook_url: /runbooks/SourceBlocked
     promql_expr_test:
       - expr: count(ALERTS{alertname="SourceBlocked",alertstate="firing",instance="odin"})
@@ -179,6 +185,7 @@ tests:
                 action: "See the reason: `gjallarhorn-exporter explain zfs`."
                 description: >-
                   The exporter cannot read pool_stats. Old metrics are dropped, and alerts that need them cannot fire.
+                condition: 'time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0'
                 runbook_url: /runbooks/SourceStale
 
   - name: never read since the start is told, a role that was never here is not, a slow round has its time
@@ -236,6 +243,7 @@ tests:
               over: "pi-3: pi tag, missing data alert cleared"
               action: "See the reason: `gjallarhorn-exporter explain pi`."
               description: "The exporter cannot read tag. Old metrics are dropped, and alerts that need them cannot fire."
+              condition: 'time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0'
               runbook_url: /runbooks/SourceStale
 
   - name: an absent source of ZFS is missed
@@ -274,6 +282,7 @@ tests:
               description: >-
                 The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after
                 a kernel crash it would hang.
+              condition: 'max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1'
               runbook_url: /runbooks/SourceLost
 
   - name: rules that cannot be evaluated are told, other people's are not
@@ -298,6 +307,7 @@ tests:
               action: "Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`."
               description: >-
                 Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
+              condition: 'increase(prometheus_rule_evaluation_failures_total[10m]) > 0'
               runbook_url: /runbooks/RulesFailing
 
   - name: the heartbeat is always on

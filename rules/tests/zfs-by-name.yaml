@@ -39,6 +39,7 @@ tests:
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
               description: "tank still serves all its data, but with fewer sound disks than it was built with. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, 4.001 TB, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
+              condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsPoolDegraded
         eval_time: 7m
@@ -50,6 +51,7 @@ tests:
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
               description: "tank still serves all its data, but with fewer sound disks than it was built with. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, 4.001 TB, serial WD-WCC7K0AK7PZ, guid 9184716305528843071). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
+              condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsRedundancyExhausted
         eval_time: 7m
@@ -61,6 +63,7 @@ tests:
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool online tank 9184716305528843071`."
               description: "One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, 4.001 TB, serial WD-WCC7K0AK7PZ, guid 9184716305528843071). Next: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
+              condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsPoolDegraded
         eval_time: 12m
@@ -72,6 +75,7 @@ tests:
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Run `zpool online tank 4410963287752019356`. If the disk (bay 5, serial …9XQ2) is broken: `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "tank still serves all its data, but with fewer sound disks than it was built with. Disk: bay 5, serial …9XQ2 is offline (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
+              condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
 
   - name: a disk of the other mirror fails while the spare is filled; it has an alert of its own, which stays
@@ -120,6 +124,7 @@ tests:
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Let the resilver finish, and pull no disk until then. Its progress: `zpool status tank`."
               description: "tank still serves all its data, but with fewer sound disks than it was built with. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
+              condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsRedundancyExhausted
         eval_time: 7m
@@ -131,6 +136,7 @@ tests:
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Let the resilver finish, and pull no disk until then. Its progress: `zpool status tank`."
               description: "One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost. Disk: bay 3, serial …K7PZ is gone (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
+              condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
           - exp_labels: {severity: critical, job: gjallarhorn-exporter, instance: odin, pool: tank, vdev: mirror-1}
             exp_annotations:
@@ -139,6 +145,7 @@ tests:
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
               description: "One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost. Disk: bay 5, serial …9XQ2 is faulted (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
+              condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsRedundancyExhausted
         eval_time: 12m
@@ -150,6 +157,7 @@ tests:
               over: "odin: pool tank, lost redundancy alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
               description: "One vdev of tank has no redundancy left. If another of its disks fails, the whole pool is lost. Disk: bay 5, serial …9XQ2 is faulted (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356)."
+              condition: 'zfs_vdev_redundancy_remaining <= 0'
               runbook_url: /runbooks/ZfsRedundancyExhausted
       - alertname: ZfsPoolDegraded
         eval_time: 12m
@@ -161,6 +169,7 @@ tests:
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 5, serial …9XQ2): `zpool replace tank 4410963287752019356 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 4410963287752019356`."
               description: "tank still serves all its data, but with fewer sound disks than it was built with. Disk: bay 5, serial …9XQ2 is faulted (WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356). Next: bay 3, serial …K7PZ is gone, a spare has its data (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
+              condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
 
   - name: a disk with errors that is slow, and a dead spare
@@ -193,6 +202,7 @@ tests:
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, errors alert cleared"
               action: "Find the cause: `smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `zpool clear tank`. If it is the disk: `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."
+              condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
               runbook_url: /runbooks/ZfsDeviceErrors
       - alertname: ZfsDiskSlow
         eval_time: 6m
@@ -204,6 +214,7 @@ tests:
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, slow disk alert cleared"
               action: "Find the cause: `smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0` and `dmesg -T | tail -50`. If it is the disk, replace it before it fails: `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) had 2 slow requests within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool."
+              condition: 'increase(zfs_vdev_slow_ios_total[1h]) > 0'
               runbook_url: /runbooks/ZfsDiskSlow
       - alertname: ZfsSpareFailed
         eval_time: 6m
@@ -215,6 +226,7 @@ tests:
               over: "odin: spare disk (bay 5, serial …9XQ2) of pool tank, alert cleared"
               action: "Check its cable. If it does not come back: `zpool remove tank 4410963287752019356 && zpool add tank spare /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "When the next disk of tank fails, nothing takes its place. Disk: WDC WD40EFRX, serial WD-WCC7K0A9XQ2, guid 4410963287752019356."
+              condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
               runbook_url: /runbooks/ZfsSpareFailed
 
   - name: a disk that ZFS calls DEGRADED is named with its errors
@@ -245,6 +257,7 @@ tests:
               over: "odin: pool tank, DEGRADED alert cleared"
               action: "Replace the disk (bay 3, serial …K7PZ): `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk. If only a cable was loose: `zpool clear tank 9184716305528843071`."
               description: "tank still serves all its data, but with fewer sound disks than it was built with. Disk: bay 3, serial …K7PZ is degraded (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071)."
+              condition: 'zfs_pool_state{state="degraded"} == 1'
               runbook_url: /runbooks/ZfsPoolDegraded
       - alertname: ZfsDeviceErrors
         eval_time: 3m
@@ -256,6 +269,7 @@ tests:
               over: "odin: disk (bay 3, serial …K7PZ) in pool tank, errors alert cleared"
               action: "Find the cause: `smartctl -a /dev/disk/by-path/pci-0000:00:17.0-ata-3.0`. If it was a cable: `zpool clear tank`. If it is the disk: `zpool replace tank 9184716305528843071 /dev/disk/by-id/NEW`, where NEW is the new disk."
               description: "The disk (WDC WD40EFRX, serial WD-WCC7K0AK7PZ, guid 9184716305528843071) has had read, write or checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other disks."
+              condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
               runbook_url: /runbooks/ZfsDeviceErrors
 
   - name: the failed disks of a suspended pool are listed
@@ -286,6 +300,7 @@ tests:
               over: "odin: pool tank, SUSPENDED alert cleared"
               action: "Reconnect the disks (cable, power, enclosure), then run `zpool clear tank`. Do not reboot before that: unsaved writes are still in memory."
               description: "Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe. Failed: bay 3, serial …K7PZ; bay 5, serial …9XQ2."
+              condition: 'zfs_pool_state{state="suspended"} == 1'
               runbook_url: /runbooks/ZfsPoolSuspended
 
   - name: a new side is attached and the dead one detached; the alert ends with the resilver

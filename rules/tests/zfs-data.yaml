@@ -27,6 +27,7 @@ tests:
                 description: >-
                   ZFS found data on tank that it could not repair from any copy. Reading it returns an error. All other data
                   is fine.
+                condition: 'zfs_pool_data_errors > 0'
                 runbook_url: /runbooks/ZfsDataErrors
       - alertname: ZfsDataErrors
         eval_time: 2m
@@ -80,6 +81,7 @@ tests:
                   Disk ata-WDC_WD40EFRX_WD-WCC7K0AB1234 (mirror-0/ata-WDC_WD40EFRX_WD-WCC7K0AB1234) has had read, write or
                   checksum errors since the pool was imported or last cleared. ZFS repaired what it could from the other
                   disks.
+                condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
                 runbook_url: /runbooks/ZfsDeviceErrors
     promql_expr_test:
       # Cleared (or imported anew) at 6m15s: the counters start from 0.
@@ -130,4 +132,5 @@ tests:
               description: >-
                 Disk sda (mirror-0/sda) has had read, write or checksum errors since the pool was imported or last cleared.
                 ZFS repaired what it could from the other disks.
+              condition: 'zfs_vdev_errors_total{type=~"read|write|checksum"} > 0'
               runbook_url: /runbooks/ZfsDeviceErrors

@@ -35,6 +35,7 @@ tests:
               description: >-
                 Disk wwn-0x5000c500a0000003 (raidz2-0/wwn-0x5000c500a0000003) had 2 slow requests within the last hour: it took over
                 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
+              condition: 'increase(zfs_vdev_slow_ios_total[1h]) > 0'
               runbook_url: /runbooks/ZfsDiskSlow
       - {alertname: ZfsDiskSlow, eval_time: 1h25m, exp_alerts: []}
 
@@ -69,6 +70,7 @@ tests:
               over: "odin: spare disk of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
               description: "When the next disk of tank fails, nothing takes its place."
+              condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
               runbook_url: /runbooks/ZfsSpareFailed
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: loki, pool: tank, vdev: nvme0n1, class: cache, disk: nvme0n1}
             exp_annotations:
@@ -77,6 +79,7 @@ tests:
               over: "loki: cache disk of pool tank, alert cleared"
               action: "See what is wrong with it: `zpool status tank`. Remove it with `zpool remove`, then add a new one."
               description: "The data of tank is safe, reading it may be slower."
+              condition: 'zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}'
               runbook_url: /runbooks/ZfsSpareFailed
 
   - name: a resilver that copies nothing for three hours is told; one that moves now and then is not
@@ -109,4 +112,5 @@ tests:
                 Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v tank 5`.
               description: >-
                 Until the resilver has finished, tank can lose fewer disks than it was built for.
+              condition: 'changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0'
               runbook_url: /runbooks/ZfsResilverStalled

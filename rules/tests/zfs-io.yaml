@@ -30,6 +30,7 @@ tests:
               description: >-
                 This disk keeps taking at least 3 times as long as the other disks of its vdev. It slows down the whole
                 pool, and may be about to fail.
+              condition: 'zfs_vdev_slowdown_ratio >= 3'
               runbook_url: /runbooks/ZfsDiskLagging
       - {alertname: ZfsDiskLagging, eval_time: 92m, exp_alerts: []}
     promql_expr_test:

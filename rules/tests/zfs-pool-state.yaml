@@ -43,6 +43,7 @@ tests:
               description: >-
                 Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to
                 the pool hang. Data already on disk is safe.
+              condition: 'zfs_pool_state{state="suspended"} == 1'
               runbook_url: /runbooks/ZfsPoolSuspended
       - alertname: ZfsPoolSuspended
         eval_time: 6m15s
@@ -68,6 +69,7 @@ tests:
               description: >-
                 Too many disks of tank failed at once. ZFS holds all writes until they are back, and programs that write to
                 the pool hang. Data already on disk is safe.
+              condition: 'zfs_pool_state{state="suspended"} == 1'
               runbook_url: /runbooks/ZfsPoolSuspended
 
   - name: one disk, and it is its own vdev
@@ -92,6 +94,7 @@ tests:
               description: >-
                 Too many disks of usb failed at once. ZFS holds all writes until they are back, and programs that write to
                 the pool hang. Data already on disk is safe.
+              condition: 'zfs_pool_state{state="suspended"} == 1'
               runbook_url: /runbooks/ZfsPoolSuspended
 
   - name: missing data is not good news; the first sample after it counts at once
@@ -138,6 +141,7 @@ tests:
               description: >-
                 tank has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are
                 back.
+              condition: 'zfs_pool_state{state!~"online|degraded|suspended"} == 1'
               runbook_url: /runbooks/ZfsPoolUnavailable
       - {alertname: ZfsPoolUnavailable, eval_time: 4m, exp_alerts: []}
     promql_expr_test:
@@ -181,6 +185,7 @@ tests:
               description: >-
                 broken has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks
                 are back.
+              condition: 'zfs_pool_state{state!~"online|degraded|suspended"} == 1'
               runbook_url: /runbooks/ZfsPoolUnavailable
 
   - name: a write that is stuck for a minute is slow, for two it is told; at exactly 60 s nothing is
@@ -208,6 +213,7 @@ tests:
               description: >-
                 The disks of tank neither answer nor report an error, so `zpool status` still says ONLINE. Programs that
                 write to the pool hang.
+              condition: 'zfs_pool_txg_syncing_seconds > 60'
               runbook_url: /runbooks/ZfsPoolStalled
       - {alertname: ZfsPoolStalled, eval_time: 4m30s, exp_alerts: []}
 
@@ -235,6 +241,7 @@ tests:
               action: "See which pools can be imported: `zpool import`. Then run `zpool import tank`."
               description: >-
                 tank was here before the last boot, or is named in the exporter's configuration, and is not imported now.
+              condition: 'zfs_pool_imported == 0'
               runbook_url: /runbooks/ZfsPoolMissing
       - {alertname: ZfsPoolMissing, eval_time: 16m, exp_alerts: []}
 
@@ -275,6 +282,7 @@ tests:
               action: >-
                 If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.
               description: "my old pool was in use and is not any more. It is no longer watched, and not missed after a reboot."
+              condition: 'time() - zfs_pool_removed_timestamp_seconds < 3600'
               runbook_url: /runbooks/ZfsPoolRemoved
       - {alertname: ZfsPoolRemoved, eval_time: 1h11m, exp_alerts: []}
 
@@ -295,4 +303,5 @@ tests:
               action: "See which pools can be imported: `zpool import`. Then run `zpool import 'my old pool'`."
               description: >-
                 my old pool was here before the last boot, or is named in the exporter's configuration, and is not imported now.
+              condition: 'zfs_pool_imported == 0'
               runbook_url: /runbooks/ZfsPoolMissing

@@ -31,6 +31,7 @@ tests:
                 Start one: `zpool scrub tank`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat
                 /etc/cron.d/zfsutils-linux`.
               description: "A scrub reads all data and repairs silent corruption while there is still a good copy."
+              condition: 'time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400'
               runbook_url: /runbooks/ZfsScrubOverdue
 
   - name: a scrub under way ends it, a paused one does not, a resilver is no scrub
@@ -116,6 +117,7 @@ tests:
               over: "odin: pool tank, 90 % full alert cleared"
               action: "See what takes up the space: `zfs list -o space -r tank`. Delete the oldest snapshots first."
               description: "ZFS slows down above 90 %, and writes fail when the pool is full."
+              condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90'
               runbook_url: /runbooks/ZfsPoolCapacity
     promql_expr_test:
       - expr: count(ALERTS{alertname="ZfsPoolCapacity",alertstate="firing"})
@@ -146,6 +148,7 @@ tests:
                 See what takes up the space: `zfs list -o space -r tank`. Delete snapshots, or files that you can recreate.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
+              condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'
               runbook_url: /runbooks/ZfsPoolFull
     promql_expr_test:
       - expr: count(ALERTS{alertname="ZfsPoolFull",alertstate="firing"})
@@ -200,6 +203,7 @@ tests:
                 See what takes up the space: `zfs list -o space -r small`. Delete snapshots, or files that you can recreate.
               description: >-
                 The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
+              condition: '100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95'
               runbook_url: /runbooks/ZfsPoolFull
 
   # A raidz2 of six: a third of the raw space is parity.

@@ -28,6 +28,7 @@ tests:
                 Import the pool, run `zpool scrub -w usb`, and wait 20 seconds before you export it again.
               description: &scruboverdue_description >-
                 A scrub reads all data and repairs silent corruption while there is still a good copy.
+              condition: 'time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400'
               runbook_url: /runbooks/ZfsScrubOverdue
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, pool: vault}
             exp_annotations:
@@ -37,6 +38,7 @@ tests:
               action: >-
                 Import the pool, run `zpool scrub -w vault`, and wait 20 seconds before you export it again.
               description: *scruboverdue_description
+              condition: 'time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400'
               runbook_url: /runbooks/ZfsScrubOverdue
     promql_expr_test:
       - expr: group by (pool, alert_state) (last_over_time(gjallarhorn:alert:observed{alert_state=~"healthy|removed"}[1d]))

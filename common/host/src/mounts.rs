@@ -27,6 +27,14 @@ pub fn parse(mountinfo: &[u8]) -> Vec<Mount> {
     mountinfo.split(|byte| *byte == b'\n').filter_map(mount).collect()
 }
 
+/// Where the whole file system with this device number, such as `8:2`, is mounted. Of several mount points, the shortest.
+#[must_use]
+pub fn point_of(mountinfo: &[u8], number: &[u8]) -> Option<String> {
+    let has_number = |line: &&[u8]| line.split(|byte| *byte == b' ').nth(2) == Some(number);
+    let mounts = mountinfo.split(|byte| *byte == b'\n').filter(has_number).flat_map(parse);
+    mounts.filter(|mount| mount.root == "/").map(|mount| mount.point).min_by_key(String::len)
+}
+
 /// Whether something is mounted exactly at `point`.
 #[must_use]
 pub fn is_mount_point(mountinfo: &[u8], point: &str) -> bool {

@@ -1,13 +1,17 @@
-//! The two rules of one alert: what is observed, and the alerting rule.
+//! The two rules of one alert: its check, and the alerting rule.
 
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, ensure};
 
+use crate::compact;
 use crate::file::Rule;
-use crate::memory::{EVALUATED, LAST_SEEN, LASTED, MEMORY, OBSERVED, OPEN, STATE, VALUE, with_state};
+use crate::memory::{CHECK, CURRENT, EVIDENCE, LASTED, MEMORY, NO_DATA, OPEN, VALUE, with_state};
 use crate::source::{Alert, Group};
-use crate::template::{Names, indented};
+use crate::template::Names;
+
+/// The most characters of the expression in the annotation `condition`.
+const LONGEST_CONDITION: usize = 300;
 
 /// The texts that stand for the numbers and the waiting time of an alert.
 pub(crate) struct Values {
@@ -32,91 +36,101 @@ pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Op
     let mut rule = Rule { alert: Some(alert.name.clone()), ..Rule::default() };
     rule.labels.insert("severity".to_owned(), alert.labels.severity.clone());
     for (key, text) in &alert.annotations {
-        rule.annotations.insert(key.clone(), names.fill(text)?);
+        rule.annotations.insert(key.clone(), compact::template(&names.fill(text)?));
     }
-    let observation = if alert.remembered == Some(false) {
-        rule.expr = names.fill(&alert.expr)?;
+    let check = if alert.remembered == Some(false) {
+        rule.expr = names.expression(&alert.expr)?;
         rule.wait = (alert.wait.0 > 0).then(|| format!("{}s", alert.wait.0));
         None
     } else if let Some(fires) = &alert.fires {
-        rule.expr = names.fill(fires)?;
-        Some(observation(group, alert, values, &mut names)?)
+        rule.expr = names.expression(fires)?;
+        Some(check(group, alert, values, &mut names)?)
     } else {
-        rule.expr = format!("{}\nand {} >= {}", own(VALUE, alert), own(LASTED, alert), values.wait_seconds);
+        rule.expr = own(VALUE, group, alert);
+        if alert.wait.0 > 0 {
+            rule.expr += &format!(" and {} >= {}", own(LASTED, group, alert), values.wait_seconds);
+        }
         // Prometheus drops a label whose value is empty.
         rule.labels.extend(["alert_group", "alert_id"].map(|name| (name.to_owned(), String::new())));
         rule.annotations.insert("evidence".to_owned(), evidence(group, alert));
-        Some(observation(group, alert, values, &mut names)?)
+        rule.annotations.insert("condition".to_owned(), condition(group, alert, &mut names)?);
+        Some(check(group, alert, values, &mut names)?)
     };
     for number in alert.numbers.keys() {
         ensure!(names.was_used(number), "the number `{number}` is not used");
     }
-    Ok((observation, rule))
+    Ok((check, rule))
 }
 
 fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
     let built_in = [
         ("for".to_owned(), values.wait_words.clone()),
-        ("open".to_owned(), own(OPEN, alert)),
-        ("last".to_owned(), format!("last_over_time({}[{MEMORY}])", own(VALUE, alert))),
+        ("open".to_owned(), own(CURRENT, group, alert)),
+        ("last".to_owned(), format!("last_over_time({}[{MEMORY}])", own(VALUE, group, alert))),
+        (
+            "current_labels".to_owned(),
+            for_each(&of_alert(CURRENT, group, alert), "{{$labels = .Labels}}").replace("end}}", "end -}}"),
+        ),
     ];
-    Names::new(group.terms.clone().into_iter().chain(values.numbers.clone()).chain(built_in))
+    Names::new(group.all_terms().chain(values.numbers.clone()).chain(built_in))
 }
 
-fn matchers(alert: &Alert) -> String {
-    format!("alertname=\"{}\",severity=\"{}\"", alert.name, alert.labels.severity)
+fn matchers(group: &Group, alert: &Alert) -> String {
+    let name = format!("alertname=\"{}\"", alert.name);
+    if group.severities(alert) == 1 { name } else { format!("{name},severity=\"{}\"", alert.labels.severity) }
 }
 
 /// The selector for the series of this alert.
-fn own(name: &str, alert: &Alert) -> String {
-    format!("{name}{{{}}}", matchers(alert))
+pub(crate) fn own(name: &str, group: &Group, alert: &Alert) -> String {
+    format!("{name}{{{}}}", matchers(group, alert))
 }
 
-/// Fault and health are one rule, so that a condition that cannot be evaluated never looks like health.
-fn observation(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Result<Rule> {
+/// Finds the faults, and the open alerts that have data. Both are one rule, so that a condition that cannot be evaluated never looks
+/// like health.
+fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Result<Rule> {
     let identity = alert.identity.as_ref().context("`identity` is missing: the labels that tell its alerts apart")?;
     let healthy = alert.healthy.as_ref().context("`healthy` is missing: the data that shows health")?;
-    let on = format!("on ({})", identity.join(", "));
-    let open = own(OPEN, alert);
-    let fired = values.fired.as_ref().map(|fired| format!("\n  or {open} and {fired}")).unwrap_or_default();
-    let firing = match values.wait_seconds.as_str() {
-        "0" => open.clone(),
-        wait => format!("(\n  {open}\n  and last_over_time({}[{MEMORY}]) >= {wait}{fired}\n)", own(LASTED, alert)),
+    let (labels, current, open) = (identity.join(", "), own(CURRENT, group, alert), own(OPEN, group, alert));
+    let firing = match (values.wait_seconds.as_str(), &values.fired) {
+        ("0", _) => current.clone(),
+        (wait, None) => format!("{current} >= {wait}"),
+        (wait, Some(fired)) => format!("({current} >= {wait} or {current} and on (alert_id) ({open} and {fired}))"),
     };
 
-    let mut fault = names.fill(&alert.expr)?;
+    let mut fault = names.expression(&alert.expr)?;
     if let Some(stays) = &alert.stays {
-        let stays = indented(&names.fill(stays)?, 2);
-        fault +=
-            &format!("\n# Once the alert fires, this keeps it firing.\nor {on} (\n  {stays}\n)\nand {on} {firing}");
+        fault += &format!("\nor on ({labels}) ({}) and on ({labels}) {firing}", names.expression(stays)?);
+    }
+    if let Some(subject) = &alert.subject {
+        let subject = names.expression(subject)?;
+        fault = format!("({fault})\n* on ({labels}) group_left (alert_subject) topk by ({labels}) (1, {subject}) ^ 0");
+    }
+    let mut seen = current;
+    if alert.clears_after.0 > 0 {
+        let recent = format!("{firing} and on (alert_id) time() - {open} < {}", alert.clears_after.0);
+        seen = format!("({} or on (alert_id) {seen})", with_state(&recent, "clearing"));
     }
     let id: String = identity.iter().map(|label| format!(", \"{label}\"")).collect();
-    let mut expr = format!(
-        "label_replace(label_join(\n  {},\n  \"alert_id\", \"/\"{id}\n), \"alert_state\", \"fault\", \"\", \"\")\n\
-         # Without the fault, an alert ends only if data shows health.",
-        indented(&fault, 2)
-    );
-
-    let healthy = condition(&names.fill(healthy)?, &on);
-    let mut states = Vec::new();
-    if alert.clears_after.0 > 0 {
-        states.push(("clearing", format!("time() - {open} < {}\nand {firing}\n{healthy}", alert.clears_after.0)));
-    }
-    states.push(("healthy", format!("{open}\n{healthy}")));
-    if let Some(removed) = &alert.removed {
-        states.push(("removed", format!("{open}\n{}", condition(&names.fill(removed)?, &on))));
-    }
-    for (state, series) in states {
-        expr += &format!("\nor on (alert_id) {}", with_state(&indented(&series, 2), state));
-    }
+    let healthy = matched(&names.expression(healthy)?, identity);
+    let expr = compact::lists(&format!("label_join({fault}, \"alert_id\", \"/\"{id})\nor {seen} {healthy}"));
     let labels = [("alertname", &alert.name), ("severity", &alert.labels.severity), ("alert_group", &group.name)];
     let labels = BTreeMap::from(labels.map(|(name, value)| (name.to_owned(), value.clone())));
-    Ok(Rule { record: Some(OBSERVED.to_owned()), expr, labels, ..Rule::default() })
+    Ok(Rule { record: Some(CHECK.to_owned()), expr, labels, ..Rule::default() })
 }
 
 /// Selects the open alerts for which there is this data. It is matched by their identity, unless it begins with its own `on`.
-fn condition(data: &str, on: &str) -> String {
-    if data.starts_with("on (") { format!("and {data}") } else { format!("and {on} (\n  {}\n)", indented(data, 2)) }
+pub(crate) fn matched(data: &str, identity: &[String]) -> String {
+    if data.starts_with("on (") { format!("and {data}") } else { format!("and on ({}) ({data})", identity.join(", ")) }
+}
+
+/// The selector for a series of the alert whose text is made. printf adds its id.
+fn of_alert(series: &str, group: &Group, alert: &Alert) -> String {
+    format!("{series}{{{},alert_id=%q}}", matchers(group, alert))
+}
+
+/// A template that runs `body` for each result of a query with such a selector.
+fn for_each(query: &str, body: &str) -> String {
+    format!("{{{{range printf `{query}` $labels.alert_id|query}}}}{body}{{{{end}}}}")
 }
 
 /// The template of the annotation `evidence`: `STATE EVALUATED LAST_SEEN ID`, and a line `interval SECONDS`.
@@ -124,16 +138,13 @@ fn condition(data: &str, on: &str) -> String {
 /// EVALUATED is the time of the recorded state, not of the clock. If Prometheus stores nothing, the alert ends five minutes after it,
 /// and so does not look like a recovery.
 fn evidence(group: &Group, alert: &Alert) -> String {
-    let series = |name: &str| format!("{name}{{{},alert_id=%q}}", matchers(alert));
-    let (state, last_seen, open) = (series(STATE), series(LAST_SEEN), series(OPEN));
-    format!(
-        "{{{{ range query (printf `floor(topk(1, timestamp({state})))` $labels.alert_id) }}}}\
-         {{{{ .Labels.alert_state }}}} {{{{ printf \"%.0f\" .Value }}}}{{{{ end }}}} \
-         {{{{ range query (printf `floor(max({last_seen} >= 0 or {open}))` $labels.alert_id $labels.alert_id) }}}}\
-         {{{{ printf \"%.0f\" .Value }}}}{{{{ end }}}} \
-         {}/{}/{{{{ reReplaceAll \"[[:cntrl:]]\" \"?\" $labels.alert_id }}}}\n\
-         {{{{- range query `ceil(idelta({EVALUATED}{{alert_group=\"{}\"}}[3h]))` }}}}\n\
-         interval {{{{ printf \"%.0f\" .Value }}}}{{{{ end }}}}",
-        alert.name, alert.labels.severity, group.name
-    )
+    let newest = format!("topk(1,{})", of_alert(EVIDENCE, group, alert));
+    for_each(&newest, "{{printf .Labels.format .Value .Labels.alert_id}}")
+}
+
+/// The template of the annotation `condition`, for people who read the alert without the router.
+fn condition(group: &Group, alert: &Alert, names: &mut Names) -> Result<String> {
+    let condition = names.expression(alert.condition.as_ref().unwrap_or(&alert.expr))?.replace('\n', " ");
+    ensure!(condition.len() <= LONGEST_CONDITION, "`condition` is missing or too long: the main part of `expr`");
+    Ok(condition + &for_each(&of_alert(NO_DATA, group, alert), "; no data since {{toTime .Value}}"))
 }

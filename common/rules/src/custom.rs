@@ -10,7 +10,7 @@ use sha2::{Digest as _, Sha256};
 
 use crate::catalogue::{Alert, Catalogue, Template};
 use crate::file::{File, Rule};
-use crate::memory::{KEY, LASTED, OBSERVED, OPEN, STATE, VALUE, with_state};
+use crate::memory::{CHECK, KEY, LASTED, OPEN, STATE, VALUE, with_state};
 use crate::settings::{Case, SEVERITIES, Scope, Settings};
 use crate::source::Span;
 
@@ -83,7 +83,7 @@ fn change_group(plain: &[Rule], changed: &BTreeMap<&str, (&Alert, Vec<Case>)>) -
         let template = alert.rules.iter().find(|one| rule.labels.get("severity") == Some(&one.severity));
         let template = template.with_context(|| format!("the catalogue lacks a rule of {name}"))?;
         let copies = cases.iter().map(|case| Variant { name, alert, template, case });
-        if rule.record.as_deref() == Some(OBSERVED) {
+        if rule.record.as_deref() == Some(CHECK) {
             let (on, off): (Vec<_>, Vec<_>) = copies.partition(|copy| copy.case.is_on);
             switched_off.extend(off.iter().map(|copy| copy.own(OPEN)));
             let expr = on.iter().map(|copy| copy.observed(&rule.expr)).collect::<Vec<_>>().join("\nor\n");
@@ -197,9 +197,9 @@ impl Variant<'_> {
             let (before, now) = (self.firing(other), self.firing(severity));
             let expr = format!("{}\nand {SAME_ALERT} {before}\nunless {SAME_ALERT} {now}", self.own(VALUE));
             let mut rule = self.alerting(plain, other, expr);
-            rule.annotations
-                .entry("evidence".into())
-                .and_modify(|text| *text = text.replace("{{ .Labels.alert_state }}", "removed"));
+            rule.annotations.entry("evidence".into()).and_modify(|text| {
+                *text = text.replace(".Labels.format", "(reReplaceAll `^[a-z_]+` `removed` .Labels.format)")
+            });
             rules.push(rule);
         }
         let mut expr = format!("{}\nand {}", self.own(VALUE), self.fired());

@@ -4,6 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 
+/// The start of the name of a recorded term.
+pub(crate) const TERM: &str = "gjallarhorn:term:";
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct File {
@@ -17,7 +20,24 @@ pub(crate) struct Group {
     /// Parts of expressions, by name.
     #[serde(default)]
     pub(crate) terms: BTreeMap<String, String>,
+    /// The terms that are evaluated once, by a recording rule. A later one may use an earlier one.
+    #[serde(default)]
+    pub(crate) recorded: Vec<String>,
+    /// Holds for all its alerts, besides their own.
+    pub(crate) removed: Option<String>,
     pub(crate) rules: Vec<Alert>,
+}
+
+impl Group {
+    /// What stands for each term: its text, or the name of its series.
+    pub(crate) fn all_terms(&self) -> impl Iterator<Item = (String, String)> {
+        self.terms.clone().into_iter().chain(self.recorded.iter().map(|name| (name.clone(), format!("{TERM}{name}"))))
+    }
+
+    /// How many rules have the name of this one.
+    pub(crate) fn severities(&self, alert: &Alert) -> usize {
+        self.rules.iter().filter(|one| one.name == alert.name).count()
+    }
 }
 
 #[derive(Deserialize)]
@@ -33,10 +53,14 @@ pub(crate) struct Alert {
     pub(crate) wait: Span,
     /// The fault.
     pub(crate) expr: String,
+    /// The main part of a long `expr`, for people.
+    pub(crate) condition: Option<String>,
     /// What keeps the alert firing, but would not start it.
     #[serde(rename = "while")]
     pub(crate) stays: Option<String>,
     pub(crate) identity: Option<Vec<String>>,
+    /// Series with the labels of `identity`, and the lasting name of the thing in `alert_subject`.
+    pub(crate) subject: Option<String>,
     pub(crate) healthy: Option<String>,
     /// How long the fault must be away before health counts.
     #[serde(default)]

@@ -26,6 +26,11 @@ impl Names {
         self.fill_below(text, MAX_DEPTH)
     }
 
+    /// Fills in an expression, and makes it compact.
+    pub(crate) fn expression(&mut self, text: &str) -> Result<String> {
+        Ok(crate::compact::expression(&self.fill(text)?))
+    }
+
     fn fill_below(&mut self, text: &str, depth: usize) -> Result<String> {
         let (mut filled, mut rest) = (String::new(), text.trim_end());
         while let Some((before, after)) = rest.split_once("${") {
@@ -44,7 +49,7 @@ impl Names {
 }
 
 /// Indents all lines but the first.
-pub(crate) fn indented(text: &str, spaces: usize) -> String {
+fn indented(text: &str, spaces: usize) -> String {
     text.replace('\n', &format!("\n{}", " ".repeat(spaces)))
 }
 

@@ -40,6 +40,8 @@ struct Group {
 
 #[derive(Deserialize)]
 struct Rule {
+    #[serde(default)]
+    record: String,
     expr: String,
     #[serde(default)]
     labels: Labels,
@@ -54,16 +56,21 @@ struct Labels {
 
 /// The alerts whose expression uses a metric of one of `tables`, in the order of the rule files.
 pub(crate) fn of(tables: &[&[&Definition]]) -> Vec<Alert> {
-    let names: Vec<&str> = tables.iter().flat_map(|table| table.iter().map(|family| family.name)).collect();
+    let mut names: Vec<&str> = tables.iter().flat_map(|table| table.iter().map(|family| family.name)).collect();
     let files = rules().filter_map(|text| config::parse::<File>("rules", text).ok());
-    let rules = files.flat_map(|file| file.groups).flat_map(|group| group.rules);
-    let matching = rules.filter(|rule| words(fault(&rule.expr)).any(|word| names.contains(&word)));
+    let rules: Vec<Rule> = files.flat_map(|file| file.groups).flat_map(|group| group.rules).collect();
     let mut alerts: Vec<Alert> = Vec::new();
-    for rule in matching {
-        let Some(name) = rule.labels.alertname else { continue };
+    for rule in &rules {
+        if !words(fault(&rule.expr)).any(|word| names.contains(&word)) {
+            continue;
+        }
+        if rule.record.starts_with("gjallarhorn:term:") {
+            names.push(&rule.record);
+        }
+        let Some(name) = rule.labels.alertname.clone() else { continue };
         match alerts.iter_mut().find(|alert| alert.name == name) {
-            Some(alert) => alert.severities.push(rule.labels.severity),
-            None => alerts.push(Alert { name, severities: vec![rule.labels.severity] }),
+            Some(alert) => alert.severities.push(rule.labels.severity.clone()),
+            None => alerts.push(Alert { name, severities: vec![rule.labels.severity.clone()] }),
         }
     }
     alerts
@@ -71,7 +78,7 @@ pub(crate) fn of(tables: &[&[&Definition]]) -> Vec<Alert> {
 
 /// The part of an alert's recording rule that finds the fault. The rest finds the data that shows health.
 fn fault(expression: &str) -> &str {
-    expression.split_once("or on (alert_id)").map_or(expression, |(fault, _)| fault)
+    expression.split_once("\"alert_id\"").map_or(expression, |(fault, _)| fault)
 }
 
 /// The words of an expression that could be names of metrics.

@@ -10,6 +10,8 @@ families! {
     pub FILESYSTEM_ERRORS = gauge "house_filesystem_errors" None [device];
     /// When ext4 last found an error on this device. No sample if there never was one.
     pub FILESYSTEM_LAST_ERROR = gauge "house_filesystem_last_error_timestamp_seconds" Seconds [device];
+    /// Where the ext4 file system on this device is mounted. No sample if the exporter cannot see that.
+    pub(crate) FILESYSTEM_INFO = gauge "house_filesystem_info" None [device, mountpoint];
     /// Whether the kernel reports errors of the ECC memory (1), or not because it has no driver for the memory controller (0).
     /// No sample if the memory has no ECC, or if that is unknown.
     pub ECC_REPORTED = gauge "house_ecc_reported" None [];

@@ -3,8 +3,8 @@
 use gjallarhorn_metrics::Snapshot;
 
 use crate::families::{
-    CERTIFICATE_EXPIRY, ECC_REPORTED, FILESYSTEM_ERRORS, FILESYSTEM_LAST_ERROR, PROBE_DURATION, PROBE_SUCCESS,
-    UPS_CHARGE, UPS_LOAD, UPS_RUNTIME, UPS_STATUS, UPS_UP,
+    CERTIFICATE_EXPIRY, ECC_REPORTED, FILESYSTEM_ERRORS, FILESYSTEM_INFO, FILESYSTEM_LAST_ERROR, PROBE_DURATION,
+    PROBE_SUCCESS, UPS_CHARGE, UPS_LOAD, UPS_RUNTIME, UPS_STATUS, UPS_UP,
 };
 use crate::labels::Flag;
 use crate::parse::nut::Ups;
@@ -17,10 +17,18 @@ const SERIES_LIMIT: usize = 5000;
 /// The errors of file systems.
 #[must_use]
 pub fn filesystems(filesystems: &[Filesystem]) -> Snapshot {
+    mounted_filesystems(filesystems, &[])
+}
+
+/// The same, and the mount points of these devices.
+pub(crate) fn mounted_filesystems(filesystems: &[Filesystem], mount_points: &[(&str, String)]) -> Snapshot {
     let mut samples = Snapshot::builder(SERIES_LIMIT);
     for Filesystem { device, errors, last_error } in filesystems {
         samples.push(&FILESYSTEM_ERRORS, [device], *errors);
         samples.push_some(&FILESYSTEM_LAST_ERROR, [device], *last_error);
+    }
+    for (device, point) in mount_points {
+        samples.push(&FILESYSTEM_INFO, [*device, point], true);
     }
     samples.finish()
 }

@@ -72,7 +72,8 @@ impl House {
         }
         lock(&self.readings).ecc = ecc.ok().map(|is_reported| (now, is_reported));
         let filesystems = filesystems::read(&self.root)?;
-        self.results.put(EXT4, "", now, observe::filesystems(&filesystems));
+        let mount_points = filesystems::mount_points(&self.root, &filesystems);
+        self.results.put(EXT4, "", now, observe::mounted_filesystems(&filesystems, &mount_points));
         lock(&self.readings).filesystems = Some((now, filesystems));
         Ok(())
     }

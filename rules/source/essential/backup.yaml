@@ -71,9 +71,8 @@ groups:
       share_of_bytes: (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0)
       # Parts of texts. `span` prints seconds in their own unit.
       span: >-
-        {{ define "span" }}{{ $unit := "days" }}{{ $seconds := 86400 }}
-        {{- if lt . 7200.0 }}{{ $unit = "min" }}{{ $seconds = 60 }}{{ else if lt . 259200.0 }}{{ $unit = "h" }}{{ $seconds = 3600 }}{{ end }}
-        {{- range query (printf "floor(vector(%f) / %d)" . $seconds) }}{{ .Value }} {{ $unit }}{{ end }}{{ end -}}
+        {{ define "span" }}{{ query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value }}
+        {{ if lt . 7200.0 }}min{{ else if lt . 259200.0 }}h{{ else }}days{{ end }}{{ end -}}
       item: '{{ reReplaceAll "^(.{28}).{3,}$" "$1…" . }}'
       kind: >-
         {{ $kind := "" }}{{ range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target) }}{{ $kind = .Labels.kind }}{{ end -}}
@@ -85,6 +84,7 @@ groups:
       # `$files`: the newest backup has some.
       files: >-
         {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
+    recorded: [left_out, read, unscheduled, told_as_missing]
     rules:
       - alert: BackupOverdue
         # Seconds since the last good backup. A schedule that is paused in its tool is not late. A host that was asleep or off at the
@@ -95,6 +95,7 @@ groups:
           time() - (backup_last_success_timestamp_seconds > 0)
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
           unless on (job, instance, target, item) backup_paused == 1
+        condition: backup_deadline_timestamp_seconds < time()
         while: |-
           ${last}
           and on (job, instance, target, item) backup_last_success_timestamp_seconds == 0
@@ -137,6 +138,7 @@ groups:
           and on (job, instance, target, item) backup_lost_total == 0
           and on (job, instance, target, item) backup_deadline_timestamp_seconds < time()
           unless on (job, instance, target, item) ${told_as_missing}
+        condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
         while: |-
           ${never_succeeded}
           unless on (job, instance, target, item) ${told_as_missing}
@@ -173,6 +175,7 @@ groups:
         expr: |-
           (backup_last_files == 0 or backup_last_size_bytes == 0)
           and on (job, instance, target, item) backup_last_result{result=~"ok|warning"} == 1
+        condition: backup_last_files == 0 or backup_last_size_bytes == 0
         while: |-
           ${last}
           and on (job, instance, target, item) backup_last_result{result=~"partial|failed"} == 1
@@ -245,6 +248,8 @@ groups:
             or ${share_of_bytes}
             or ${share_of_files}
           )) < ${percent}
+        condition: |-
+          100 * backup_last_files / backup_usual_files < ${percent} or 100 * backup_last_size_bytes / backup_usual_size_bytes < ${percent}
         while: |-
           ${last}
           and on (job, instance, target, item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)
@@ -381,25 +386,22 @@ groups:
           backup_last_success_timestamp_seconds == 0
           and on (job, instance, target, item) backup_lost_total > 0
           unless on (job, instance, target, item) ${unscheduled}
+        condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0
         while: backup_last_success_timestamp_seconds == 0 unless on (job, instance, target, item) ${unscheduled}
         identity: [job, instance, target, item]
         healthy: backup_last_success_timestamp_seconds > 0
         removed: ${not_scheduled}
         labels:
           severity: critical
-        annotations: &lost
+        annotations:
           summary: >-
-            ${span}
-            {{ $labels.target }}:
-            {{ with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
-            newest backup{{ with $labels.item }} of ${item}{{ end }} was deleted, the last good one is {{ template "span" (. | first | value) }} old
-            {{- else }}all good backups{{ with $labels.item }} of ${item}{{ end }} are GONE. Who deleted them?{{ end }}
-          over: >-
+            {{ $labels.target }}: all good backups{{ with $labels.item }} of ${item}{{ end }} are GONE. Who deleted them?
+          over: &lost_over >-
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}lost backup alert cleared
-          action: >-
+          action: &lost_action >-
             Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
             {{- if $labels.item }}, or add it to `retired` of the target{{ end }}.
-          description: >-
+          description: &lost_description >-
             Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or
             somebody who should not have access.
           runbook_url: /runbooks/BackupLost
@@ -409,6 +411,7 @@ groups:
         expr: |-
           increase(backup_lost_total[1d]) > 0
           and on (job, instance, target, item) backup_last_success_timestamp_seconds > 0
+        condition: increase(backup_lost_total[1d]) > 0
         while: |-
           backup_last_success_timestamp_seconds == 0
           unless on (job, instance, target, item) ALERTS{alertname="BackupLost",severity="critical"}
@@ -419,7 +422,16 @@ groups:
         removed: ${item_gone}
         labels:
           severity: warning
-        annotations: *lost
+        annotations:
+          summary: >-
+            ${span}
+            {{ $labels.target }}: newest backup{{ with $labels.item }} of ${item}{{ end }} was deleted
+            {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
+            , the last good one is {{ template "span" (. | first | value) }} old{{ end }}
+          over: *lost_over
+          action: *lost_action
+          description: *lost_description
+          runbook_url: /runbooks/BackupLost
 
       - alert: BackupUnreadable
         # A disk that is only plugged in for its backups is absent most of the time: once it was read, also before a restart of the
@@ -441,6 +453,7 @@ groups:
             ),
             "target", "$1", "item", "(.*)"
           )
+        condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
         identity: [job, instance, item]
         healthy: gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"} == 1
         removed: ${target_gone}
@@ -551,6 +564,7 @@ groups:
         expr: |-
           backup_data_state{state="dropped"} == 1
           unless on (job, instance, target) time() - backup_removed_timestamp_seconds < 3600
+        condition: backup_data_state{state="dropped"} == 1
         while: ${not_covered}
         identity: [job, instance, type, data]
         healthy: ${covered}
@@ -598,6 +612,7 @@ groups:
             max by (job, instance, source, state) (gjallarhorn_source_state{${lists},state!~"ok|absent"} == 1),
             "type", "$1", "source", "(.*)s"
           )
+        condition: gjallarhorn_source_state{${lists},state!~"ok|absent"} == 1
         identity: [job, instance, source]
         healthy: gjallarhorn_source_state{${lists},state="ok"} == 1
         removed: |-
@@ -615,7 +630,7 @@ groups:
             {{ if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
             Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.
             {{- else }}See the reason: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}.{{ end }} To do without:
-            `coverage: { {{- $labels.source }}: false}` below `backup`.
+            `coverage: {{ printf "{%s" $labels.source }}: false}` below `backup`.
           description: >-
             The backups are still watched, but nobody notices {{ $labels.source }} that are in none of them.
           runbook_url: /runbooks/BackupCoverageUnknown

@@ -47,6 +47,7 @@ groups:
         or label_replace(${low_3} - ${low_2}, "day", "2", "", "")
         or label_replace(${low_4} - ${low_3}, "day", "3", "", "")
       is_reported: on (job, instance, pool) zfs_pool_available_bytes
+    recorded: [percent_of_quota, low_0, low_4, growth]
     rules:
       - alert: ZfsQuotaNearlyFull
         numbers: {percent: 90, clears_below_by: 5}
@@ -57,6 +58,7 @@ groups:
           * on (job, instance, pool, dataset) group_left (namespace, persistentvolumeclaim) ${claims}
           or on (job, instance, pool, dataset)
           ${percent_of_quota} >= ${percent}
+        condition: 100 * zfs_dataset_quota_used_ratio >= ${percent}
         while: ${percent_of_quota} >= ${percent} - ${clears_below_by}
         identity: [job, instance, pool, dataset]
         healthy: ${percent_of_quota}
@@ -182,6 +184,7 @@ groups:
             (${growth}) * (${days} + ${more_at_smallest_growth}) > on (job, instance, pool) group_left () ${low_0}
           ) == 4
           and ${is_reported}
+        condition: predict_linear(zfs_pool_available_bytes[4d], ${days} * 86400) <= 0
         while: |-
           ceil(${low_0} / ((${low_4} - ${low_0}) / 4 > 0)) <= ${days} + ${clears_above_by}
           and ${is_reported}

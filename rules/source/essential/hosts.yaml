@@ -1,6 +1,27 @@
 # Disks of hosts. HostDiskFull needs node_exporter, DiskFailing needs smartctl_exporter; without them the rules never fire.
 groups:
   - name: gjallarhorn-hosts
+    terms:
+      # A file system is known by its mount point, because its device may have another name after a reboot.
+      mounts: label_replace(node_filesystem_size_bytes, "alert_subject", "$1", "mountpoint", "(.*)")
+      # Of several mount points of a device, the one that its alert has already, or else `/`.
+      one_mount: |-
+        ${mounts} * 3 and on (job, instance, alert_subject) ${open}
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2, "alert_subject", "/", "", "")
+        or ${mounts}
+      unmounted: |-
+        on (job, instance) node_filesystem_size_bytes
+        unless on (job, instance, alert_subject) ${mounts}
+        unless on (job, instance, device, alert_subject) node_filesystem_size_bytes
+      # A disk is known by its serial number.
+      serials: label_replace(smartctl_device{serial_number!=""}, "alert_subject", "$1", "serial_number", "(.*)")
+      # A disk that sleeps is counted, and not listed.
+      disk_gone: |-
+        on (job, instance) smartctl_device
+        unless on (job, instance, alert_subject) ${serials}
+        unless on (job, instance, device, alert_subject) smartctl_device
+        unless on (job, instance) count by (job, instance) (smartctl_device) < max by (job, instance) (smartctl_devices)
+      assessed: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
     rules:
       - alert: HostDiskFull
         # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.
@@ -14,13 +35,19 @@ groups:
             node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
             and node_filesystem_avail_bytes / node_filesystem_size_bytes < ${percent_free} / 100
           ) < ${gibibytes}
+        condition: |-
+          node_filesystem_avail_bytes < ${gibibytes} * 2^30 and 100 * node_filesystem_avail_bytes / node_filesystem_size_bytes < ${percent_free}
         while: |-
           min by (job, instance, device) (
             node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
             and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * ${percent_free} / 100
           ) < 1.1 * ${gibibytes}
         identity: [job, instance, device]
-        healthy: node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs"} and node_filesystem_size_bytes
+        subject: ${one_mount}
+        healthy: |-
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) node_filesystem_avail_bytes)
+          or ${open} and on (job, instance, device, alert_subject) node_filesystem_avail_bytes and on (job, instance) node_filesystem_size_bytes
+        removed: ${unmounted}
         labels:
           severity: critical
         annotations:
@@ -32,6 +59,7 @@ groups:
           action: >-
             Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
           description: >-
+            ${current_labels}
             Databases and logs cannot write to a full disk ({{ $labels.device }}). MicroK8s stops pods when less than 1 GiB is free.
           runbook_url: /runbooks/HostDiskFull
 
@@ -50,18 +78,26 @@ groups:
             topk by (job, instance, device) (1, group by (job, instance, device, serial) (
               label_replace(smartctl_device, "serial", "$1", "serial_number", "(.*)") and on (serial) smart_disk_info
             ))
-            or on (job, instance, device) group by (job, instance, device) (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+            or on (job, instance, device) group by (job, instance, device) ${assessed}
           )
+        condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning > 0
         identity: [job, instance, device]
-        healthy: smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare
+        subject: ${serials} or 0 * ${assessed}
+        healthy: |-
+          on (job, instance, alert_subject) (${serials} and on (job, instance, device) ${assessed})
+          or ${open} and on (job, instance, device, alert_subject) ${assessed}
+        removed: ${disk_gone}
         labels:
           severity: warning
         annotations:
           summary: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: disk {{ $labels.device }} reports that it is failing. Check its backup, then replace it
           over: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: disk {{ $labels.device }}, failing disk alert cleared
           action: >-
+            ${current_labels}
             Make sure that there is a good backup of what is on it, then replace it.
             {{- with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device) }}
             {{- with (first .).Labels }} It is a {{ .model_name }} with the serial number {{ .serial_number }}.{{ end }}{{ end }}

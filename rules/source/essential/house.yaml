@@ -34,21 +34,45 @@ groups:
         on () (house_probe_success or probe_success)
         unless on () (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0)
         unless on (target) ${websites}
+      # A file system is known by its mount point, because its device may have another name after a reboot.
+      mounts: label_replace(house_filesystem_info, "alert_subject", "$1", "mountpoint", "(.*)")
+      all_answer: unless on () up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
+      # Every exporter that could read it answers, and none has a UPS of this name.
+      ups_gone: |-
+        on () (${ups_status} or gjallarhorn_build_info and on () present_over_time(house_ups_up[1h]))
+        unless on (ups) (house_ups_up or ${ups_status})
+        ${all_answer}
+      # The network is no longer probed.
+      probes_gone: |-
+        on () gjallarhorn_build_info
+        unless on () (house_probe_success{layer!="web"} or up{layer=~"gateway|internet|dns"})
+        ${all_answer}
+    recorded: [websites, certificate_days]
     rules:
       - alert: DiskErrors
         # Not the number of errors: it stays until the disk is repaired.
         numbers: {seconds: 86400}
         expr: time() - house_filesystem_last_error_timestamp_seconds < ${seconds}
         identity: [job, instance, device]
-        healthy: house_filesystem_last_error_timestamp_seconds or house_filesystem_errors
+        subject: ${mounts} or 0 * house_filesystem_last_error_timestamp_seconds
+        healthy: |-
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0))
+          or ${open} and on (job, instance, device, alert_subject) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0)
+        removed: |-
+          on (job, instance) house_filesystem_errors
+          unless on (job, instance, alert_subject) ${mounts}
+          unless on (job, instance, device, alert_subject) house_filesystem_errors
         labels:
           severity: warning
         annotations:
           summary: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: disk {{ $labels.device }} has errors, it may be read-only now. Save its data and replace it
           over: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: disk {{ $labels.device }}, errors alert cleared
           action: >-
+            ${current_labels}
             Copy what you need from it first: `lsblk /dev/{{ $labels.device }}` shows its folder. Then look at
             `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
           description: >-
@@ -61,6 +85,7 @@ groups:
         expr: house_ecc_reported == 0
         identity: [job, instance]
         healthy: house_ecc_reported
+        removed: on (job, instance) gjallarhorn_build_info
         labels:
           severity: warning
         annotations:
@@ -82,8 +107,10 @@ groups:
         expr: |-
           ${on_battery}
           unless on (ups) house_ups_status{status="CAL"} == 1
+        condition: house_ups_status{status="OB"} == 1
         identity: [ups]
         healthy: ${ups_status}
+        removed: ${ups_gone}
         labels:
           severity: critical
         annotations:
@@ -108,8 +135,10 @@ groups:
           ) == 1
           and
           ${on_battery}
+        condition: house_ups_status{status="LB"} == 1
         identity: [ups]
         healthy: ${ups_status}
+        removed: ${ups_gone}
         labels:
           severity: critical
         annotations:
@@ -129,8 +158,10 @@ groups:
           max by (ups) (
             house_ups_status{status="RB"} or network_ups_tools_ups_status{flag="RB"} or nut_ups_status{status="RB"}
           ) == 1
+        condition: house_ups_status{status="RB"} == 1
         identity: [ups]
         healthy: ${ups_status}
+        removed: ${ups_gone}
         labels:
           severity: warning
         annotations:
@@ -172,8 +203,10 @@ groups:
           ${gateway} == 0
           unless
           ${internet} == 1
+        condition: max(house_probe_success{layer="gateway"}) == 0
         identity: []
         healthy: ${gateway} or ${internet} == 1
+        removed: ${probes_gone}
         labels:
           severity: warning
         annotations:
@@ -193,9 +226,11 @@ groups:
           ${internet} == 0
           unless
           ${gateway} == 0
+        condition: max(house_probe_success{layer="internet"}) == 0
         while: ${internet} == 0
         identity: []
         healthy: ${internet}
+        removed: ${probes_gone}
         labels:
           severity: warning
         annotations:
@@ -215,9 +250,11 @@ groups:
           ${dns} == 0
           and
           ${internet} == 1
+        condition: max(house_probe_success{layer="dns"}) == 0
         while: ${dns} == 0
         identity: []
         healthy: ${dns}
+        removed: ${probes_gone}
         labels:
           severity: warning
         annotations:
@@ -237,6 +274,7 @@ groups:
           ${websites} == 0
           unless on ()
           min(max by (layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
+        condition: house_probe_success{layer="web"} == 0
         while: ${websites} == 0
         identity: [target]
         healthy: ${websites}
@@ -266,6 +304,7 @@ groups:
             changes(house_certificate_expiry_timestamp_seconds[4d]) > 0
             and house_certificate_expiry_timestamp_seconds > time()
           )
+        condition: house_certificate_expiry_timestamp_seconds - time() < ${days} * 86400
         identity: [target]
         healthy: ${certificate_days}
         removed: ${website_gone}

@@ -7,7 +7,7 @@ groups:
   - name: gjallarhorn-microk8s
     terms:
       # Leaves out a node that is a cluster of its own.
-      joined: unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+      joined: unless on (job, instance) gjallarhorn:fault{alertname="SeparateCluster"}
       # The versions, where the Nodes can be listed: without them the workers are missing.
       minors: quorum_kubernetes_minor_version and on (job, instance) quorum_kubernetes_node_ready
       # The alert is about a node that the cluster no longer has.
@@ -26,6 +26,11 @@ groups:
       # In a text: the nodes with an older version than another one.
       behind: >-
         query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"
+    # The cluster has another name now, or no exporter expects one any more.
+    removed: |-
+      on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
+      unless on (cluster) quorum_view_authority
+      unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
     rules:
       - alert: KubernetesDown
         # As long as QuorumLost: the upgrade of a single node ends by itself.
@@ -35,6 +40,7 @@ groups:
           max by (cluster) (quorum_api_server_ready ${joined}) == 0
           unless on (cluster) max by (cluster) (quorum_margin ${joined}) < 0
           unless on (cluster) max by (cluster) (quorum_leader_confirmed ${joined}) == 0
+        condition: max(quorum_api_server_ready) == 0
         while: max by (cluster) (quorum_api_server_ready ${joined}) == 0
         identity: [cluster]
         healthy: quorum_api_server_ready ${joined}
@@ -66,6 +72,7 @@ groups:
           label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
           and on (cluster) quorum_api_server_ready == 1
           unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        condition: max by (node) (quorum_api_server_ready) == 0
         while: label_replace(max by (cluster, node) (quorum_api_server_ready) == 0, "instance", "$1", "node", "(.+)")
         identity: [cluster, node]
         healthy: quorum_api_server_ready
@@ -97,6 +104,7 @@ groups:
           unless on (cluster, node) quorum_kubernetes_node_mismatch
           unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
           unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        condition: quorum_kubernetes_node_ready == 0
         while: ${not_ready}
         identity: [cluster, node]
         healthy: quorum_kubernetes_node_ready
@@ -122,6 +130,7 @@ groups:
             max by (job, instance, cluster) (quorum_kubernetes_minor_version)
             - min by (job, instance, cluster) (quorum_kubernetes_minor_version)
           ) > 0
+        condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
         identity: [cluster]
         healthy: ${minors} ${joined}
         labels:
@@ -171,6 +180,7 @@ groups:
           unless on (cluster, node) max by (cluster, node) (quorum_api_server_ready) == 0
           # NodeHostnameMismatch says to give the host this name back.
           unless on (node) (node_conformity_info and on (job, instance) node_conformity_ok{check="hostname_node"} == 0)
+        condition: quorum_kubernetes_node_mismatch == 1
         while: max by (cluster, node) (quorum_kubernetes_node_matches ${joined}) == 0
         identity: [cluster, node]
         healthy: quorum_kubernetes_node_matches == 1 ${joined}

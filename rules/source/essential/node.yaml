@@ -69,6 +69,7 @@ groups:
         expr: |-
           node_conformity_ok{check="cgroup_memory"} == 0
           and on (job, instance) (node_conformity_info{node!=""} or node_conformity_ok{check="swap_off"})
+        condition: node_conformity_ok{check="cgroup_memory"} == 0
         identity: [job, instance]
         healthy: node_conformity_ok{check="cgroup_memory"} == 1
         removed: ${check_ignored}

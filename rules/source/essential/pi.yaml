@@ -24,6 +24,8 @@ groups:
         group by (job, instance) (rpi_throttle_active{condition="throttled"}) * 84
         or on (job, instance)
         group by (job, instance) (rpi_temperature_celsius) * ${celsius_without_firmware}
+    # The host is no Raspberry Pi any more, or the role is off.
+    removed: on (job, instance) gjallarhorn_build_info unless on (job, instance) gjallarhorn_role_expected{role="pi"} == 1
     rules:
       - alert: PiUnderVoltage
         # The value is the number of drops in ten minutes; 0 means that the voltage was low the whole time. `floor` because
@@ -33,6 +35,8 @@ groups:
           floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
           or
           0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0
+        condition: |-
+          increase(rpi_throttle_events_total{condition="under_voltage"}[10m]) > 0 or rpi_throttle_active{condition="under_voltage"} == 1
         identity: [job, instance]
         healthy: |-
           rpi_throttle_events_total{condition="under_voltage"}
@@ -68,6 +72,7 @@ groups:
               ${overheats}
             )
           ) == 1
+        condition: rpi_throttle_active{condition!="under_voltage"} == 1
         identity: [job, instance]
         healthy: |-
           ${throttled}
@@ -90,7 +95,8 @@ groups:
             {{ if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance) }}Fan is not spinning
             {{- else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m]) == 1` $labels.instance)) }}Check its power supply
             {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance) }}Clean the fan and vents
-            {{- else }}Add a fan or improve airflow{{ end }}
+            {{- else if $hot }}Add a fan or improve airflow
+            {{- else }}Check its cooling and power supply{{ end }}
           over: >-
             {{ stripPort $labels.instance }}: CPU throttling alert cleared
           action: >-
@@ -113,6 +119,7 @@ groups:
           >= on (job, instance) (
             ${too_hot}
           )
+        condition: rpi_temperature_celsius >= ignoring (limit) rpi_temperature_limit_celsius{limit="throttle_hard"} - 1
         while: |-
           ${temperature}
           >= on (job, instance) (

@@ -23,7 +23,9 @@ groups:
       - alert: PrometheusNotStoring
         # It compacts its data every two hours. This fails first when the disk gets full.
         for: 15m
-        expr: max by (job, instance) (increase(prometheus_tsdb_compactions_failed_total[3h])) > 0
+        expr: |-
+          max by (job, instance) (increase(prometheus_tsdb_compactions_failed_total[3h]) and prometheus_tsdb_compactions_failed_total) > 0
+        condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
         identity: [job, instance]
         healthy: |-
           prometheus_tsdb_compactions_failed_total
@@ -45,11 +47,18 @@ groups:
         # Counted when Alertmanager gives up one attempt with its retries. The heartbeat is one every minute. A receiver that restarts
         # fails once or twice.
         for: 15m
-        expr: sum by (job, instance, integration) (increase(alertmanager_notifications_failed_total[10m])) > 0
+        expr: |-
+          sum by (job, instance, integration) (
+            increase(alertmanager_notifications_failed_total[10m]) and alertmanager_notifications_failed_total
+          ) > 0
+        condition: increase(alertmanager_notifications_failed_total[10m]) > 0
         identity: [job, instance, integration]
         healthy: |-
           alertmanager_notifications_failed_total
           and on (job, instance, integration) alertmanager_notifications_failed_total offset 8m
+        removed: |-
+          on (job, instance) alertmanager_notifications_failed_total
+          unless on (job, instance, integration) alertmanager_notifications_failed_total
         labels:
           severity: warning
         annotations:

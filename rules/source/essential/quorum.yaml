@@ -17,7 +17,7 @@ groups:
     terms:
       # In a text: whether the datastore is etcd.
       etcd: query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)
-      separate: gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
+      separate: gjallarhorn:check{alertname="SeparateCluster",alert_state=""}
       # Leaves out a node that is a cluster of its own beside a larger one.
       without_unjoined: |-
         unless on (job, instance) (
@@ -67,18 +67,26 @@ groups:
           clamp_min(deriv(quorum_raft_last_index[5m]), 0) * (time() - timestamp(quorum_raft_last_index))
           or 0 * quorum_raft_last_index
         )
-      # The most entries that a log has gained in a minute, or between the last two scrapes if they are further apart.
+      # The entries that each log has gained in a minute, or between the last two scrapes if they are further apart.
+      growth_of_logs: |-
+        label_replace(
+          quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
+          or
+          idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
+          "node", "$1", "instance", "([^:]+).*"
+        )
+        ${without_spares}
       log_growth: |-
         max by (cluster) (
-          label_replace(
-            quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])
-            or
-            idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),
-            "node", "$1", "instance", "([^:]+).*"
-          )
-          ${without_spares}
+          ${growth_of_logs}
           ${without_unjoined}
         )
+    # The cluster has another name now, or no exporter expects one any more.
+    removed: |-
+      on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
+      unless on (cluster) quorum_view_authority
+      unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+    recorded: [clusters, index_now, growth_of_logs]
     rules:
       - alert: SeparateCluster
         # Without `instance` it is about several clusters of several nodes.
@@ -91,6 +99,7 @@ groups:
           count by (cluster) (
             ${clusters}
           ) > 1
+        condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1
         # The other nodes may only be switched off.
         while: |-
           ${alone}
@@ -145,6 +154,7 @@ groups:
               or quorum_certificate_info and on (job, instance) ${separate}
             )
           ) < 0
+        condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
         identity: [cluster]
         healthy: |-
           quorum_margin and on (cluster) quorum_leader_confirmed
@@ -244,6 +254,7 @@ groups:
             max by (cluster) (sum by (cluster, instance) (max by (cluster, instance, role) (quorum_members))) >= 2
             or quorum_worker_info
           )
+        condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
         # A worker may only be switched off.
         while: |-
           max by (cluster) (quorum_ha) == 0
@@ -343,6 +354,7 @@ groups:
         expr: |-
           label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
           and on (cluster, node) quorum_member_info{role!="voter"} == 1
+        condition: max by (node) (quorum_peer_up) == 0
         while: |-
           label_replace(max by (cluster, node) (quorum_peer_up) == 0, "instance", "$1", "node", "(.+)")
           and on (cluster, node) quorum_member_info
@@ -427,12 +439,13 @@ groups:
               )
             ) > ${entries}
             # The logs of different clusters cannot be compared.
-            unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""},
+            unless on (cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},
             "node", "$1", "instance", "([^:]+).*"
           )
           ${without_spares}
           # The log of a member that is down falls behind too.
           unless on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
+        condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > ${entries}
         while: ${last} and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 0
         identity: [job, instance, cluster]
         healthy: |-
@@ -477,6 +490,7 @@ groups:
             and on (cluster) max by (cluster) (quorum_margin ${without_separate}) >= 0
             unless on (cluster) quorum_api_server_fault{reason="no_datastore"}
           )
+        condition: max(delta(quorum_raft_last_index[1m])) == 0
         while: ${log_growth} == 0
         identity: [cluster]
         healthy: ${log_growth} > 0
@@ -497,9 +511,9 @@ groups:
             {{ with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             On {{ (first .).Labels.node }}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer
             stores the last write, most often since its disk was full for a moment.
-            {{- else }}{{ if and (${all_writable}) (${kubernetes_runs}) -}}
+            {{- else }}{{ $writable := ${all_writable} }}{{ if and $writable (${kubernetes_runs}) -}}
             On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.
-            {{- else if ${all_writable} -}}
+            {{- else if $writable -}}
             On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.
             {{- else -}}
             {{ if ${etcd} }}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{ else -}}

@@ -12,25 +12,18 @@ groups:
           or group by (instance, device, pool, vdev) (zfs_disk_info{slot=~".*-usb.*"})
           * on (instance, device) group_left (serial) topk by (instance, device) (1, smart_disk_info)
         ))
-      # Adds the labels `name`, and `pool` and `vdev` if the disk is in a pool.
-      with_place: |-
-        * on (job, instance, serial) group_left (name) topk by (job, instance, serial) (1, smart_disk_info)
-        * on (instance, serial) group_left (pool, vdev) (
-          ${places}
-          or on (instance, serial) group by (instance, serial) (smart_disk_info)
-        )
+      # Each disk with its `name`, and `pool` and `vdev` if it is in a pool.
+      placed_disks: |-
+        smart_disk_info * on (instance, serial) group_left (pool, vdev) ${places}
+        or on (job, instance, serial) smart_disk_info
+      with_place: "* on (job, instance, serial) group_left (name, pool, vdev) topk by (job, instance, serial) (1, ${placed_disks})"
       told_by_zfs: |-
-        label_replace(
-          ${places}
-          and on (instance, pool, vdev) zfs_vdev_damaged == 1,
-          "told_by", "zfs_state", "", ""
-        )
+        label_replace(${placed_disks} and on (instance, pool, vdev) zfs_vdev_damaged == 1, "told_by", "zfs_state", "", "")
         or on (instance, serial) label_replace(
-          ${places}
-          and on (instance, pool, vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},
+          ${placed_disks} and on (instance, pool, vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},
           "told_by", "zfs_errors", "", ""
         )
-      told_by_nobody: or on (instance, serial) group by (instance, serial) (smart_disk_info)
+      told_by_nobody: or on (instance, serial) smart_disk_info
       # A disk that ZFS has just lost waits for the alert about its pool.
       after_the_pool: unless on (instance, pool, vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
       # The timer works, and has not found the disk. One missing metric does not show that.
@@ -56,20 +49,22 @@ groups:
       age: (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))
       hard_disk: and on (job, instance, serial) smart_disk_info{medium="hdd"}
       warns_of_heat: and on (job, instance, serial) smart_disk_problem{problem="temperature"}
+    recorded: [placed_disks, told_by_zfs]
     rules:
       - alert: SmartDiskFailing
         expr: |-
           (smart_disk_failing == 1)
           ${with_place}
-          * on (instance, serial) group_left (told_by) (
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
             ${told_by_zfs}
             or on (instance, serial) label_replace(
-              group by (instance, serial) (smart_disk_info and on (serial) ALERTS{alertname="DiskFailing",alertstate="firing"}),
+              smart_disk_info and on (serial) ALERTS{alertname="DiskFailing",alertstate="firing"},
               "told_by", "smartctl_exporter", "", ""
             )
             ${told_by_nobody}
           )
           ${after_the_pool}
+        condition: smart_disk_failing == 1
         while: smart_disk_failing == 1
         identity: [job, instance, serial]
         healthy: smart_disk_failing == 0 ${named}
@@ -97,15 +92,16 @@ groups:
         expr: |-
           (${media_errors} > 0)
           ${with_place}
-          * on (instance, serial) group_left (told_by) (
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
             ${told_by_zfs}
             or on (instance, serial) label_replace(
-              group by (instance, serial) (smart_disk_info and on (serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"}),
+              smart_disk_info and on (serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},
               "told_by", "smartctl_exporter", "", ""
             )
             ${told_by_nobody}
           )
           ${after_the_pool}
+        condition: smart_disk_errors_new{kind!="cable"} > 0
         while: ${media_errors} > 0
         identity: [job, instance, serial]
         healthy: ${media_errors} ${named}
@@ -133,11 +129,12 @@ groups:
         expr: |-
           (${cable_errors} >= ${errors})
           ${with_place}
-          * on (instance, serial) group_left (told_by) (
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
             ${told_by_zfs}
             ${told_by_nobody}
           )
           ${after_the_pool}
+        condition: smart_disk_errors_new{kind="cable"} >= ${errors}
         while: ${cable_errors} > 0
         identity: [job, instance, serial]
         healthy: ${cable_errors} ${named}
@@ -160,6 +157,7 @@ groups:
         expr: |-
           (round(100 * smart_disk_wear_ratio) >= ${percent})
           ${with_place}
+        condition: 100 * smart_disk_wear_ratio >= ${percent}
         identity: [job, instance, serial]
         healthy: smart_disk_wear_ratio ${named}
         removed: ${disk_gone}
@@ -186,6 +184,7 @@ groups:
             or smart_disk_temperature_celsius ${warns_of_heat}
           )
           ${with_place}
+        condition: smart_disk_temperature_celsius > ${celsius} or smart_disk_temperature_celsius > ${hard_disk_celsius} ${hard_disk}
         while: |-
           smart_disk_temperature_celsius > ${celsius} - ${clears_below_by}
           or smart_disk_temperature_celsius > ${hard_disk_celsius} - ${clears_below_by} ${hard_disk}
@@ -216,10 +215,11 @@ groups:
             or ${age} > ${asleep_days} * 86400 and on (job, instance, serial) smart_disk_state{state="asleep"}
           )
           ${with_place}
-          * on (instance, serial) group_left (told_by) (
+          * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
             ${told_by_zfs}
             ${told_by_nobody}
           )
+        condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > ${idle_days} * 86400
         identity: [job, instance, serial]
         healthy: |-
           time() - smart_disk_read_timestamp_seconds < 86400

@@ -13,8 +13,6 @@ groups:
   - name: gjallarhorn-watching
     terms:
       exporters: up{job=~".*gjallarhorn-exporter.*"}
-      # Prometheus scrapes other targets, and this one no longer.
-      not_scraped: on () up
       role_forgotten: |-
         on (job, instance) gjallarhorn_role_expected
         unless on (job, instance, role) gjallarhorn_role_expected == 1
@@ -29,6 +27,8 @@ groups:
       source_answers: |-
         gjallarhorn_source_blocked_seconds
         and on (job, instance, role, source, item) gjallarhorn_source_up
+      id: >-
+        {{ with .Labels }}{{ .alertname }}/{{ .severity }}/{{ printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id }}{{ end }}
     rules:
       - alert: ExporterDown
         # Critical where the host had ZFS within the last day, or was the last one that reported its cluster. It keeps its severity after
@@ -42,10 +42,11 @@ groups:
             or on (job, instance)
             (last_over_time(quorum_voters[1d]) unless on (cluster) quorum_voters)
           )
+        condition: ${exporters} == 0
         while: ${exporters} == 0
         identity: [job, instance]
         healthy: ${exporters}
-        removed: ${not_scraped}
+        removed: on () up
         labels:
           severity: critical
         annotations: &exporter_down
@@ -74,7 +75,7 @@ groups:
         expr: |-
           ${exporters} == 0
           unless on (job, instance)
-          gjallarhorn:alert:observed{alertname="ExporterDown",severity="critical",alert_state="fault"}
+          gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
           unless on (instance)
           label_replace(
             max by (node) (quorum_peer_up) == 0 and on (node) quorum_member_info{role="voter"} == 1,
@@ -82,12 +83,14 @@ groups:
           )
           or
           absent(${exporters})
+        condition: ${exporters} == 0 or absent(${exporters})
         while: |-
           ${exporters} == 0
           unless on (job, instance) ALERTS{alertname="ExporterDown",severity="critical"}
         identity: [job, instance]
         healthy: ${exporters} or group(${exporters})
-        removed: ${not_scraped}
+        # Also the chart's pod for backups.
+        removed: on () up
         labels:
           severity: warning
         annotations: *exporter_down
@@ -219,6 +222,7 @@ groups:
           )
           and on (job, instance, role) gjallarhorn_role_expected{role!="backup"} == 1
           unless on (job, instance, role, source) gjallarhorn_source_up{role="smart",source="disks"}
+        condition: time() - gjallarhorn_source_last_success_timestamp_seconds > ${seconds} or gjallarhorn_source_up == 0
         identity: [job, instance, role, source]
         healthy: |-
           (
@@ -296,8 +300,9 @@ groups:
         for: 5m
         expr: |-
           sum by (job, instance, rule_group) (
-            increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])
+            increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m]) and prometheus_rule_evaluation_failures_total
           ) > 0
+        condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0
         identity: [job, instance, rule_group]
         healthy: |-
           prometheus_rule_evaluation_failures_total
@@ -348,17 +353,15 @@ groups:
             {{ $now := query "floor(vector(time()))" | first | value | printf "%.0f" -}}
             running {{ $now }} {{ query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f" }} Watchdog
             {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)` }}
-            no_data {{ $now }} {{ printf "%.0f" .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
+            no_data {{ $now }} {{ printf "%.0f" .Value }} ${id}
             {{- end }}
             {{- range query `floor(topk(100, (last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity!="info"}[6h]) + 1e10 or last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired",severity="info"}[6h])) unless on (alertname, severity, alert_id) gjallarhorn:alert:last_seen > 0) % 1e10)` }}
-            {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} {{ .Labels.alertname }}/{{ .Labels.severity }}/{{ reReplaceAll "[[:cntrl:]]" "?" .Labels.alert_id }}
+            {{ .Labels.alert_state }} {{ printf "%.0f %.0f" .Value .Value }} ${id}
             {{- end }}
 
   - name: gjallarhorn-router
     terms:
       routers: up{job=~".*gjallarhorn-router.*"}
-      # Prometheus scrapes other targets, and this one no longer.
-      not_scraped: on () up
       # The router answers, and does not have this target any more.
       target_gone: |-
         on (job, instance) gjallarhorn_router_journal_up
@@ -370,7 +373,6 @@ groups:
         expr: ${routers} == 0
         identity: [job, instance]
         healthy: ${routers}
-        removed: ${not_scraped}
         labels:
           severity: critical
         annotations:

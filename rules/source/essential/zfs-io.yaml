@@ -7,6 +7,7 @@ groups:
         zfs_vdev_slowdown_ratio
         * on (job, instance, pool, vdev) group_left (name, serial)
         topk by (job, instance, pool, vdev) (1, zfs_disk_info)
+      guids: label_replace(zfs_disk_info, "alert_subject", "$1", "guid", "(.*)")
     rules:
       - alert: ZfsDiskLagging
         # A disk that wakes up is slow in one window of the exporter. Such windows must not add up to an hour, so the time only counts
@@ -17,14 +18,21 @@ groups:
         expr: |-
           ${slowdown} >= ${times}
           and on (job, instance, pool, vdev) zfs_vdev_slowdown_ratio offset 10m >= ${times}
+        condition: zfs_vdev_slowdown_ratio >= ${times}
         while: ${slowdown} > (1 + ${times}) / 2
         identity: [job, instance, pool, vdev]
-        healthy: ${slowdown} < ${times}
+        subject: ${guids}
+        healthy: |-
+          on (job, instance, alert_subject) (
+            ${guids} and on (job, instance, pool, vdev) zfs_vdev_slowdown_ratio < ${times} unless on (alert_subject) vector(1)
+          )
+          or ${open} and on (job, instance, pool, vdev, alert_subject) ${slowdown} < ${times}
         # The disk has left the pool, or the pool was exported.
         removed: |-
           on (job, instance, pool) zfs_pool_removed_timestamp_seconds
           or ${open} and on (job, instance, pool) zfs_disk_info
           unless on (job, instance, pool, vdev) zfs_disk_info
+          unless on (alert_subject) (${guids} unless on (alert_subject) vector(1))
         labels:
           severity: warning
         annotations:
@@ -34,6 +42,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: disk ({{ $labels.name }}) in pool {{ $labels.pool }}, latency alert cleared
           action: >-
+            ${current_labels}
             Check its cable, and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it
             {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
             : `{{ .Labels.replace }}`{{ end }}.

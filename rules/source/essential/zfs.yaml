@@ -45,54 +45,63 @@ groups:
       # Parts of texts.
       pool: >-
         {{ reReplaceAll "^(.* .*)$" "'$1'" $labels.pool }}
-      # The matchers of the pool in a query, and their values.
-      here: job=%q,instance=%q,pool=%q
-      values: $labels.job $labels.instance $labels.pool
-      order: zfs_disk_info{${here}} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{${here},vdev=~%q})
-      # Sets $repairs to the disks that need attention and whose `vdev` matches $below, and $first to the first of them.
+      # Sets $p to the matchers of the pool.
+      here: >-
+        {{ $p := printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
+      order: zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q})
+      # Sets $repairs to the disks that need attention and whose `vdev` matches $below. `first` sets $first to the first of them.
       repairs: >-
-        {{ $repairs := query (printf `sort(${order})` ${values} ${values} $below) -}}
-        {{ $first := query (printf `bottomk(1, ${order})` ${values} ${values} $below) -}}
-        {{ $step := "" }}{{ $name := "" }}{{ range $first }}{{ $step = .Labels.step }}{{ $name = .Labels.name }}{{ end -}}
+        ${here}
+        {{ $repairs := query (printf `sort(${order})` $p $p $below) -}}
+      first: >-
+        {{ $first := $repairs }}{{ $step := "" }}{{ $name := "" -}}
+        {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
       is_resilvering: >-
-        query (printf `zfs_pool_condition{${here},condition=~"resilvering|rebuilding"} == 1` ${values})
+        query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)
       time_left: >-
-        {{- range query (printf `ceil(zfs_scan_remaining_seconds{${here},function="resilver"} / 60) < 100` ${values}) }}, {{ .Value }} min left{{ end }}
-        {{- range query (printf `ceil((zfs_scan_remaining_seconds{${here},function="resilver"} > 5940) / 3600)` ${values}) }}, {{ .Value }} h left{{ end }}
+        {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
+        {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
       repair: >-
+        {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
         {{ range $first -}}
-        {{ if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status ${pool}`.
-        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear ${pool}`. A new disk cannot be filled without it.
-        {{- else if eq $step "online" }}Run `zpool online ${pool} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
+        {{ if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
+        {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear {{ $pool }}`. A new disk cannot be filled without it.
+        {{- else if eq $step "online" }}Run `zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
         {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose:
-        `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} ${pool} {{ .Labels.guid }}`.
+        `zpool {{ if match "faulted|degraded" .Labels.state }}clear{{ else }}online{{ end }} {{ $pool }} {{ .Labels.guid }}`.
         {{- end }}
-        {{- else }}See which disk failed and why: `zpool status ${pool}`. Replace it: `zpool replace ${pool} OLD NEW`. If a resilver is running, let it finish.
+        {{- else }}See which disk failed and why: `zpool status {{ $pool }}`. Replace it: `zpool replace {{ $pool }} OLD NEW`. If a resilver is running, let it finish.
         {{- end }}
       # What else is known of the disk that is the dot.
       facts: >-
         {{ with .Labels.model }}{{ . }}, {{ end -}}
-        {{ range query (printf `max(zfs_disk_size_bytes{${here},vdev=%q})` ${values} .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
+        {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
         {{ with .Labels.serial }}serial {{ . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}
       repair_list: >-
         {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is
         {{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} (${facts}).{{ end }}{{ end }}
       # The disks of a pool that is out of service. The kernel may still call them online.
       lost_list: >-
-        {{- with query (printf `topk(12, zfs_disk_info{${here}} and on (vdev) (zfs_vdev_damaged{${here}} or zfs_vdev_errors_total{${here},type=~"read|write"} > 0))` ${values} ${values} ${values}) }} Failed:
+        {{- "" }}${here}
+        {{ with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p) }} Failed:
         {{ range $at, $disk := sortByLabel "name" . }}{{ if $at }}; {{ end }}{{ .Labels.name }}{{ end }}.{{ end }}
       # Without `zfs_disk_info` the end of its path, which is right as long as the disk is in use.
       disk: >-
         {{ range $info }}({{ .Labels.name }}){{ else }}{{ reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk) }}{{ end }}
       # For an alert about one disk. Sets $info to its `zfs_disk_info`, or to the last one if the disk was replaced or the report is missing.
       info: >-
-        {{ $info := query (printf `topk(1, zfs_disk_info{${here},vdev=%q} or on () last_over_time(zfs_disk_info{${here},vdev=%q}[1h]))` ${values} $labels.vdev ${values} $labels.vdev) -}}
+        ${current_labels}
+        ${here}
+        {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
       smartctl: >-
         `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
       replace: >-
         {{ range $info }}`{{ .Labels.replace }}`, where NEW is the new disk{{ else }}`zpool replace ${pool} OLD NEW`{{ end }}
       described: >-
         {{ range $info }}The disk (${facts}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
+      # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
+      guids: label_replace(zfs_vdev_info, "alert_subject", "$1", "guid", "(.*)")
+    recorded: [percent_full, last_scrub]
     rules:
       - alert: ZfsPoolSuspended
         # Read at each scrape without a lock, so it fires even while every `zpool` command hangs.
@@ -106,15 +115,11 @@ groups:
           severity: critical
         annotations:
           summary: >-
+            ${here}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }} SUSPENDED, all writes stopped
-            {{- range query (printf `
-              topk(1, count by (group) (label_replace(
-                zfs_vdev_damaged{instance=%q,pool=%q} == 1
-                or on (vdev)
-                sum by (vdev) (zfs_vdev_errors_total{instance=%q,pool=%q,type=~"read|write"}) > 0
-                and on (vdev) zfs_vdev_info{instance=%q,pool=%q,type=~"disk|file"},
-                "group", "$1", "vdev", "([^/]+)/.*"
-              )))` $labels.instance $labels.pool $labels.instance $labels.pool $labels.instance $labels.pool) -}}
+            {{- range query (printf `topk(1, count by (group) (label_replace(
+            zfs_vdev_damaged{%s} == 1 or on (vdev) sum by (vdev) (zfs_vdev_errors_total{%s,type=~"read|write"}) > 0
+            and on (vdev) zfs_vdev_info{%s,type=~"disk|file"}, "group", "$1", "vdev", "([^/]+)/.*")))` $p $p $p) -}}
             , {{ .Value }} {{ if eq .Value 1.0 }}disk{{ else }}disks{{ end }}{{ with .Labels.group }} of {{ . }}{{ end }} failed
             {{- else }}. Check disk cables and power{{ end }}
           over: >-
@@ -148,6 +153,7 @@ groups:
             and on (job, instance, pool) zfs_pool_state{state="transitioning"} offset ${opening_minutes}m == 1
             unless on (job, instance, pool) zfs_pool_redundancy_remaining
           )
+        condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
         while: zfs_pool_state{state="transitioning"} == 1
         identity: [job, instance, pool]
         healthy: |-
@@ -254,6 +260,7 @@ groups:
           min by (job, instance, pool, vdev) (
             ${redundancy}
           ) <= 0
+        condition: zfs_vdev_redundancy_remaining <= 0
         # A new side of the mirror protects nothing until it is resilvered.
         while: |-
           min by (job, instance, pool, vdev) (
@@ -270,9 +277,9 @@ groups:
           severity: critical
         annotations:
           summary: >-
-            {{ $below := print $labels.vdev "/.*" }}${repairs}
+            {{ $below := print $labels.vdev "/.*" }}${repairs} ${first}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
-            {{- if query (printf `zfs_pool_state{${here},state="degraded"} == 1` ${values}) }} DEGRADED,{{ end }}
+            {{- if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p) }} DEGRADED,{{ end }}
             can lose 0 more disks.
             {{ if eq $step "replace" }}Replace {{ $name }} now
             {{- else if eq $step "online" }}Bring {{ $name }} online now
@@ -283,7 +290,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, lost redundancy alert cleared
           action: >-
-            {{ $below := print $labels.vdev "/.*" }}${repairs}
+            {{ $below := print $labels.vdev "/.*" }}${repairs} ${first}
             ${repair}
           description: >-
             {{ $below := print $labels.vdev "/.*" }}${repairs}
@@ -302,6 +309,7 @@ groups:
             min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0
             unless on (job, instance, pool) zfs_pool_redundancy_remaining
           )
+        condition: zfs_pool_state{state="degraded"} == 1
         while: zfs_pool_state{state!~"online|transitioning"} == 1
         identity: [job, instance, pool]
         healthy: |-
@@ -312,20 +320,20 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ $below := ".*" }}${repairs}
-            {{ $lost := query (printf `zfs_vdev_damaged{${here}} == 1 unless on (vdev) zfs_vdev_info{${here},class="log"}` ${values} ${values}) -}}
-            {{ $log := query (printf `zfs_vdev_damaged{${here}} == 1` ${values}) -}}
-            {{ $spare := query (printf `zfs_pool_spares{${here},state="inuse"} > 0` ${values}) -}}
+            {{ $below := ".*" }}${repairs} ${first}
+            {{ $lost := query (printf `zfs_vdev_damaged{%s} == 1 unless on (vdev) zfs_vdev_info{%s,class="log"}` $p $p) -}}
+            {{ $log := query (printf `zfs_vdev_damaged{%s} == 1` $p) -}}
+            {{ $spare := query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p) -}}
             {{ $alone := false }}{{ if eq (len $repairs) 1 }}{{ $alone = ne (first $repairs).Labels.state "online" }}{{ end -}}
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}
             {{- if gt (len $lost) 1 }} lost {{ len $lost }} disks{{ $alone = false }}
             {{- else if $lost }} lost a disk
             {{- else if $log }} lost a log device
             {{- else if $alone }} has a disk with
-            {{ range query (printf `sum(zfs_vdev_errors_total{${here},vdev=%q,type=~"read|write|checksum"}) > 1` ${values} (first $repairs).Labels.vdev) }}{{ .Value }} {{ end }}errors
+            {{ range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev) }}{{ .Value }} {{ end }}errors
             {{- else }} DEGRADED{{ end }}
             {{- if $alone }} ({{ $name }}){{ end }}
-            {{- range query (printf `zfs_pool_redundancy_remaining{${here}} >= 0` ${values}) }}, can lose {{ .Value }} more{{ end -}}
+            {{- range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p) }}, can lose {{ .Value }} more{{ end -}}
             .
             {{ if eq $step "replace" }}Replace {{ if $alone }}it{{ else }}{{ $name }} first{{ end }}
             {{- else if eq $step "online" }}Bring {{ if $alone }}it{{ else }}{{ $name }}{{ end }} online
@@ -336,7 +344,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: pool {{ $labels.pool }}, DEGRADED alert cleared
           action: >-
-            {{ $below := ".*" }}${repairs}
+            {{ $below := ".*" }}${repairs} ${first}
             ${repair}
           description: >-
             {{ $below := ".*" }}${repairs}
@@ -380,8 +388,10 @@ groups:
             or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
           )
           > 0
+        condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
         while: ${disk_errors} > 0
         identity: [job, instance, pool, vdev]
+        subject: ${guids}
         healthy: |-
           on (job, instance, pool) zfs_vdev_errors_total
           and on (job, instance, pool) zfs_vdev_info
@@ -416,10 +426,14 @@ groups:
           - on (job, instance, pool, vdev) group_left ()
           min by (job, instance, pool, vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
           > 0
+        condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
         while: |-
-          ${last}
+          max without (alert_id, alert_subject) (${last})
+          # Another disk may have its name now.
+          and on (job, instance, pool, vdev) (${guids} and on (vdev, alert_subject) ${open})
           and on (job, instance, pool, vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)
         identity: [job, instance, pool, vdev]
+        subject: ${guids}
         healthy: |-
           on (job, instance, pool) zfs_vdev_slow_ios_total
           and on (job, instance, pool) zfs_vdev_slow_ios_total offset 15m
@@ -452,7 +466,9 @@ groups:
           topk by (job, instance, pool, vdev) (1, zfs_vdev_info{class=~"spare|cache"})
           == 1
           unless on (job, instance, pool, vdev) zfs_vdev_aux{reason="spared"}
+        condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
         identity: [job, instance, pool, vdev]
+        subject: ${guids}
         healthy: |-
           on (job, instance, pool) zfs_vdev_state
           and on (job, instance, pool) zfs_vdev_info
@@ -487,6 +503,7 @@ groups:
           zfs_scan_active{function="resilver"} == 1
           and on (job, instance, pool)
           max by (job, instance, pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0
+        condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
         identity: [job, instance, pool]
         healthy: |-
           zfs_scan_active{function!="resilver"}
@@ -522,6 +539,7 @@ groups:
             last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1
             unless on (job, instance, pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1
           )
+        condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= ${days} * 86400
         identity: [job, instance, pool]
         healthy: ${last_scrub}
         removed: |-
@@ -552,6 +570,7 @@ groups:
         settings: {threshold: percent, limits: {percent: 10 to 100 % full}, followed_by: ZfsPoolFull}
         for: 15m
         expr: ${percent_full} >= ${percent}
+        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= ${percent}
         while: ${percent_full} >= ${percent} - ${clears_below_by}
         identity: [job, instance, pool]
         healthy: ${percent_full}
@@ -586,6 +605,7 @@ groups:
             zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32, 128 * 2^30)
             - zfs_pool_allocated_bytes - ${hours} * 3600 * deriv(zfs_pool_allocated_bytes[6h])
           ) <= 0.001 * zfs_pool_size_bytes
+        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= ${percent}
         while: ${percent_full} >= ${percent} - ${clears_below_by}
         identity: [job, instance, pool]
         healthy: ${percent_full}

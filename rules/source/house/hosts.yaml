@@ -15,6 +15,22 @@ groups:
             or 0 * max by (job, instance) (node_memory_MemAvailable_bytes)
           )
         ) / max by (job, instance) (node_memory_MemTotal_bytes)
+      # A file system is known by its mount point, because its device may have another name after a reboot.
+      mounts: label_replace(node_filesystem_size_bytes, "alert_subject", "$1", "mountpoint", "(.*)")
+      # Of several mount points of a device, the one that its alert has already, or else `/`.
+      one_mount: |-
+        ${mounts} * 3 and on (job, instance, alert_subject) ${open}
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2, "alert_subject", "/", "", "")
+        or ${mounts}
+      unmounted: |-
+        on (job, instance) node_filesystem_size_bytes
+        unless on (job, instance, alert_subject) ${mounts}
+        unless on (job, instance, device, alert_subject) node_filesystem_size_bytes
+      # NVMe disks and network cards may be numbered anew at a boot.
+      chips: |-
+        label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)")
+      cards: label_replace(node_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)")
+      speed: max by (job, instance, device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)
     rules:
       - alert: HostDiskFilling
         # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
@@ -34,16 +50,23 @@ groups:
             and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - ${percent} / 100)
           ) < 1.1 * ${gibibytes}
         identity: [job, instance, device]
-        healthy: node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs"} and node_filesystem_size_bytes
+        subject: ${one_mount}
+        healthy: |-
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) node_filesystem_avail_bytes)
+          or ${open} and on (job, instance, device, alert_subject) node_filesystem_avail_bytes and on (job, instance) node_filesystem_size_bytes
+        removed: ${unmounted}
         labels:
           severity: warning
         annotations:
           summary: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }} is more than ${percent}% full,
             {{ printf "%.1f" $value }} GiB left. See what is large with du
           over: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }}, disk space alert cleared
           action: >-
+            ${current_labels}
             Find where it is mounted: `findmnt {{ $labels.device }}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
           description: >-
             There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
@@ -57,14 +80,20 @@ groups:
         expr: |-
           100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < ${percent}
         identity: [job, instance, device]
-        healthy: node_filesystem_files_free{fstype=~"ext4|f2fs"} and node_filesystem_files
+        subject: ${one_mount} or 0 * node_filesystem_files
+        healthy: |-
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) (node_filesystem_files_free and node_filesystem_files))
+          or ${open} and on (job, instance, device, alert_subject) (node_filesystem_files_free and node_filesystem_files)
+        removed: ${unmounted}
         labels:
           severity: warning
         annotations:
           summary: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }} has too many files
             ({{ printf "%.0f" $value }}% of inodes left), soon no new ones. Delete old ones
           over: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ reReplaceAll "^/dev/(mapper/)?" "" $labels.device }}, too many files alert cleared
           action: >-
             Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`.
@@ -199,14 +228,23 @@ groups:
             >= ${limit} - ${degrees_below} - ${clears_below_by}
           )
         identity: [job, instance, chip]
-        healthy: node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius
+        subject: ${chips} or 0 * node_hwmon_temp_celsius
+        healthy: |-
+          on (job, instance, alert_subject) (${chips} and on (job, instance, chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
+          or ${open} and on (job, instance, chip, alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
+        removed: |-
+          on (job, instance) node_hwmon_temp_celsius
+          unless on (job, instance, alert_subject) ${chips}
+          unless on (job, instance, chip, alert_subject) node_hwmon_temp_celsius
         labels:
           severity: warning
         annotations:
           summary: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} at
             {{ printf "%.0f" $value }} °C, close to its limit. Check fans and dust
           over: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip }} temperature alert cleared
           action: >-
             Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.
@@ -245,6 +283,10 @@ groups:
           ) == 1
         identity: [job, instance, name]
         healthy: on (job, instance) node_systemd_unit_state{state="failed"}
+        # The collector was switched off.
+        removed: |-
+          on (job, instance) node_time_seconds
+          unless on (job, instance) node_scrape_collector_success{collector="systemd"}
         labels:
           severity: warning
         annotations:
@@ -262,18 +304,35 @@ groups:
         # In Mbit/s, compared with the fastest speed of the last week. A speed of -1 is unknown.
         for: 15m
         expr: |-
-          max by (job, instance, device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000
-          < max by (job, instance, device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])) / 125000
+          ${speed} / 125000 < (
+            max by (job, instance, device) (
+              ${cards} * on (job, instance, alert_subject) group_left () max by (job, instance, alert_subject) (
+                max_over_time((${cards} * on (job, instance, device) group_left () ${speed})[7d:15m])
+              )
+            )
+            or max by (job, instance, device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))
+          ) / 125000
+        condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
         identity: [job, instance, device]
-        healthy: node_network_speed_bytes{device=~"(en|eth).+"} > 0
+        subject: ${cards} or 0 * ${speed}
+        healthy: |-
+          on (job, instance, alert_subject) (${cards} and on (job, instance, device) ${speed})
+          or ${open} and on (job, instance, device, alert_subject) ${speed}
+        removed: |-
+          on (job, instance) node_network_speed_bytes
+          unless on (job, instance, alert_subject) ${cards}
+          unless on (job, instance, device, alert_subject) node_network_speed_bytes
+          unless on (job, instance, device) (node_network_speed_bytes unless on (job, instance) node_network_info)
         labels:
           severity: warning
         annotations:
           summary: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ $labels.device }} runs at {{ $value }}
             {{- with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device) }} instead of {{ (first .).Value }}{{ end }} Mbit/s.
             Replace the cable
           over: >-
+            ${current_labels}
             {{ stripPort $labels.instance }}: {{ $labels.device }}, slow network alert cleared
           action: >-
             Replace the cable, or try another port of the switch.

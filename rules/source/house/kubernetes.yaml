@@ -102,6 +102,8 @@ groups:
             or label_replace(kube_statefulset_status_replicas_ready == 0 and kube_statefulset_replicas > 0, "app", "$1", "statefulset", "(.+)")
             or label_replace(kube_daemonset_status_number_available == 0 and kube_daemonset_status_desired_number_scheduled > 0, "app", "$1", "daemonset", "(.+)")
           )
+        condition: |-
+          kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0
         identity: [namespace, app]
         healthy: |-
           (
@@ -159,6 +161,9 @@ groups:
             kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
           )
         identity: [namespace, pod]
+        # A Deployment is known by its name.
+        subject: |-
+          label_replace(label_join(kube_pod_info, "alert_subject", "/", "namespace", "pod"), "alert_subject", "$1", "alert_subject", "(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}")
         healthy: |-
           kube_pod_info
           and on (namespace, pod) kube_pod_container_status_restarts_total offset 13m
@@ -175,6 +180,7 @@ groups:
           over: >-
             {{ $labels.namespace }}/{{ reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" "" $labels.pod }}: out of memory alert cleared
           action: >-
+            ${current_labels}
             Compare its use with its limit: `kubectl -n {{ $labels.namespace }} top pod {{ $labels.pod }}`. Then raise
             `resources.limits.memory`.
           description: >-
@@ -198,6 +204,7 @@ groups:
             last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])
             or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h])
           )
+        condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < ${percent}
         while: |-
           100 * min by (namespace, persistentvolumeclaim) (
             (
@@ -273,6 +280,8 @@ groups:
         healthy: |-
           coredns_dns_responses_total
           and on () coredns_dns_responses_total offset 3m
+        # CoreDNS is no longer scraped.
+        removed: on () up unless on () (up{job=~".*dns.*"} or coredns_dns_responses_total)
         labels:
           severity: warning
         annotations:

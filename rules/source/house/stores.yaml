@@ -7,6 +7,8 @@ groups:
           minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
           or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes
         )
+    # Its job is no longer scraped.
+    removed: on () up unless on (job) up
     rules:
       - alert: MinioFull
         # The value is in percent.

@@ -32,7 +32,6 @@ groups:
         while: up == 0
         identity: [job, instance]
         healthy: up
-        removed: on () up
         labels:
           severity: warning
         annotations:

@@ -214,6 +214,9 @@ groups:
             last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])
             unless on (job, instance) gjallarhorn_build_info
           )
+        removed: |-
+          on () gjallarhorn_build_info unless on (kind, location) backup_target_info
+          unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
         labels:
           severity: info
         annotations:
@@ -242,10 +245,14 @@ groups:
             sum by (asset) (${copies} and on (asset) backup_asset_fresh_copies)
             < on (asset) max by (asset) (backup_asset_needed_copies)
           )
+        condition: sum by (asset) (backup_asset_fresh_copies) < max by (asset) (backup_asset_needed_copies)
         identity: [asset, place]
         healthy: |-
           on (asset) backup_asset_fresh_copies
           and on (asset) backup_asset_needed_copies
+        removed: |-
+          on () backup_target_info unless on (asset) backup_asset_needed_copies
+          unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
         labels:
           severity: warning
         annotations:

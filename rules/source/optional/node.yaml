@@ -40,6 +40,10 @@ groups:
           on () ${machine_ids}
           # A host that is switched off still has its id.
           unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) unless on (instance) ${machine_ids})
+        # Every host that is still scraped answers.
+        removed: |-
+          on () up
+          unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
         labels:
           severity: warning
         annotations:

@@ -4,6 +4,8 @@ groups:
   - name: gjallarhorn-pi-optional
     terms:
       temperature: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+    # The host is no Raspberry Pi any more, or the role is off.
+    removed: on (job, instance) gjallarhorn_build_info unless on (job, instance) gjallarhorn_role_expected{role="pi"} == 1
     rules:
       # For boards that boot unattended: a voltage drop in the first seconds is over before the exporter runs.
       - alert: PiUnderVoltageSinceBoot
@@ -109,6 +111,7 @@ groups:
         expr: rpi_fan_stalled == 1
         identity: [job, instance, fan]
         healthy: rpi_fan_stalled
+        removed: on (job, instance) (rpi_fan_stalled or rpi_fan_expected == 0)
         labels:
           severity: warning
         annotations:

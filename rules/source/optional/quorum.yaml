@@ -13,6 +13,11 @@ groups:
       one_cluster: |-
         unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}
         unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}
+    # The cluster has another name now, or no exporter expects one any more.
+    removed: |-
+      on () (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on () gjallarhorn_role_expected{role="quorum"} == 1)
+      unless on (cluster) quorum_view_authority
+      unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
     rules:
       # For four nodes or more: a standby that is not promoted usually has a different certificate.
       - alert: VoterNotPromoted
@@ -73,6 +78,7 @@ groups:
           )) > 1
           or on (cluster)
           max by (cluster) (quorum_leaders_claimed) > 1
+        condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1
         identity: [cluster]
         healthy: quorum_leaders_claimed or quorum_leader_info
         labels:

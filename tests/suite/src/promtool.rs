@@ -26,6 +26,8 @@ pub fn differences(test: &str) -> Result<String> {
     let status = running.ended(TIMEOUT)?;
     let output = running.log();
     ensure!(output.contains("SUCCESS") || output.contains("got:"), "promtool ended with {status}:\n{output}");
+    let failed = output.lines().find(|line| line.trim_start().starts_with("rule: "));
+    ensure!(failed.is_none(), "{}", failed.unwrap_or_default());
     Ok(output)
 }
 

@@ -3,6 +3,7 @@
 mod behaviour;
 mod phone;
 mod rules;
+mod size;
 mod upgrade;
 
 use std::collections::BTreeMap;

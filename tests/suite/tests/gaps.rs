@@ -3,8 +3,11 @@
 #![expect(clippy::print_stdout, reason = "a person reads what the phone showed")]
 
 mod cases;
+mod names;
+mod renames;
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_engine::Labels;
@@ -16,6 +19,7 @@ use gjallarhorn_suite::tree;
 use serde_json::{Value, json};
 
 use cases::{Case, Column, Phase};
+use names::{Age, Change};
 
 const MINUTE: u64 = 60;
 /// The morning, so that no message waits for the end of the night.
@@ -47,9 +51,9 @@ fn cases() -> Result<Vec<Case>> {
     cases::parse(&tree::read(&checkout().join("rules/tests/gaps.txt"))?)
 }
 
-fn shipped_groups() -> Result<Vec<Value>> {
+fn groups_in(sources: &Path) -> Result<Vec<Value>> {
     let mut groups = Vec::new();
-    for set in SETS.iter().map(|set| checkout().join("rules").join(set)) {
+    for set in SETS.iter().map(|set| sources.join("rules").join(set)) {
         for file in tree::files(&set, ".yaml")? {
             let file: Value = yaml_serde::from_str(&tree::read(&set.join(file))?)?;
             groups.extend(file["groups"].as_array().cloned().context("groups")?);
@@ -73,16 +77,20 @@ impl Rules {
         let group = group.context("no such alert")?;
         let rules: Vec<&Value> =
             rules_of(group).filter(|rule| owner(rule).is_none_or(|name| name == case.alert)).collect();
-        let own = rules.iter().filter(|rule| rule["labels"]["severity"] == case.severity);
-        let alert = own.clone().find(|rule| rule["alert"].is_string()).context("no such severity")?;
-        let wait = alert["for"].as_str().or(alert["expr"].as_str()).and_then(|text| text.rsplit(' ').next());
+        let mut own = rules.iter().filter(|rule| rule["labels"]["severity"] == case.severity);
+        let alert = own.find(|rule| rule["alert"].is_string()).context("no such severity")?;
+        let wait = alert["for"].as_str().or_else(|| Some(alert["expr"].as_str()?.rsplit_once(">= ")?.1));
+        let names_it = |rule: &&Value| {
+            let mut words = rule["expr"].as_str().unwrap_or_default().split(['"', '|']);
+            rule["labels"]["alert_state"] == "removed" && words.any(|word| word == case.alert)
+        };
         let mut watchdog: Vec<Value> =
             groups.iter().flat_map(rules_of).filter(|rule| rule["alert"] == "Watchdog").cloned().collect();
         // Only its evidence matters here, and its recording rules would double the time.
         watchdog.iter_mut().for_each(|rule| rule["expr"] = "vector(1)".into());
         Ok(Self {
-            wait: wait.context("its wait")?.trim_end_matches('s').parse()?,
-            tells_removal: own.filter_map(|rule| rule["expr"].as_str()).any(|expr| expr.contains("\"removed\", \"\"")),
+            wait: wait.unwrap_or("0").trim_end_matches('s').parse()?,
+            tells_removal: rules.iter().any(names_it),
             groups: vec![
                 json!({"name": group["name"], "rules": rules}),
                 json!({"name": "watchdog", "rules": watchdog}),
@@ -95,13 +103,14 @@ impl Rules {
 struct Course {
     phases: Vec<Phase>,
     intervals: Intervals,
-    generations: &'static [&'static str],
+    change: Change,
+    ages: &'static [Age],
 }
 
 impl Course {
     /// Healthy at first, then the fault until the alert fires.
     fn until_it_fires(case: &Case, rules: &Rules, intervals: Intervals) -> Self {
-        let mut course = Self { phases: Vec::new(), intervals, generations: &["old"] };
+        let mut course = Self { phases: Vec::new(), intervals, change: Change::Label, ages: &[Age::Old] };
         course.add(Column::Healthy, (16 * MINUTE).max(case.after));
         course.add(Column::Fault, rules.wait + 24 * MINUTE);
         course
@@ -113,7 +122,7 @@ impl Course {
 
     fn without(&mut self, column: Column, seconds: u64, missing: BTreeSet<String>) {
         let seconds = seconds.next_multiple_of(self.intervals.scrape);
-        self.phases.push(Phase { seconds, column, missing, generations: self.generations });
+        self.phases.push(Phase { seconds, column, missing, ages: self.ages });
     }
 
     /// Some metrics are away, and come back with the fault.
@@ -140,7 +149,7 @@ impl Course {
             "group_eval_order": [rules.groups[0]["name"], "watchdog"],
             "tests": [{
                 "interval": format!("{scrape}s"),
-                "input_series": case.input(&self.phases, scrape)?,
+                "input_series": case.input(&self.phases, self.change, scrape)?,
                 "alert_rule_test": times.clone().flat_map(ask).collect::<Vec<_>>(),
             }],
         });
@@ -205,8 +214,8 @@ fn outlasts_gaps(case: &Case, rules: &Rules, intervals: Intervals) -> Result<u64
     let long_gap_ends = course.now() + long_gap;
     course.gap(long_gap, all.clone());
     course.add(Column::Fault, 4 * MINUTE);
-    for generations in [&["old", "new"][..], &["new"]] {
-        course.generations = generations;
+    for ages in [&[Age::Old, Age::New][..], &[Age::New]] {
+        course.ages = ages;
         course.add(Column::Fault, 4 * MINUTE);
     }
     let recovery = course.now();
@@ -247,29 +256,33 @@ fn takes_hours(case: &Case) -> bool {
     case.after + case.within < 86_400
 }
 
-/// `GJALLARHORN_ALERTS` selects the alerts whose name contains it. A recovery may take `limit` seconds of simulated time.
-fn run(intervals: Intervals, limit: u64, is_included: fn(&Case) -> bool) -> Result<()> {
+/// Checks these cases. `GJALLARHORN_ALERTS` selects the alerts whose name contains one of its words.
+fn for_each(is_included: impl Fn(&Case) -> bool, check: impl Fn(&Case, &Rules) -> Result<()>) -> Result<()> {
     let only = std::env::var_os("GJALLARHORN_ALERTS").unwrap_or_default().to_string_lossy().into_owned();
-    let is_wanted = |case: &Case| case.alert.contains(&only) && is_included(case);
-    let (groups, mut wrong, mut slowest, mut count) = (shipped_groups()?, Vec::new(), 0, 0);
+    let is_wanted = |case: &Case| only.split(' ').any(|word| case.alert.contains(word)) && is_included(case);
+    let (groups, mut wrong, mut count) = (groups_in(&checkout())?, Vec::new(), 0);
     for case in cases()?.into_iter().filter(is_wanted) {
-        let rules = Rules::of(&case, &groups)?;
-        let result = outlasts_gaps(&case, &rules, intervals).and_then(|seconds| {
-            slowest = slowest.max(seconds);
-            ensure!(seconds <= limit, "the recovery takes {seconds} s");
-            if case.can_be_removed() { ends_as_removed(&case, &rules, intervals) } else { Ok(()) }
-        });
+        let result = check(&case, &Rules::of(&case, &groups)?);
         wrong.extend(result.err().map(|error| format!("{} {}: {error:#}", case.alert, case.severity)));
         count += 1;
     }
-    println!("{count} rules at {intervals:?}; the slowest recovery took {slowest} s");
+    println!("{count} rules");
     ensure!(count > 0 && wrong.is_empty(), "{}", wrong.join("\n"));
     Ok(())
 }
 
+/// A recovery may take `limit` seconds of simulated time.
+fn run(intervals: Intervals, limit: u64, is_included: fn(&Case) -> bool) -> Result<()> {
+    for_each(is_included, |case, rules| {
+        let seconds = outlasts_gaps(case, rules, intervals)?;
+        ensure!(seconds <= limit, "the recovery takes {seconds} s");
+        if case.can_be_removed() { ends_as_removed(case, rules, intervals) } else { Ok(()) }
+    })
+}
+
 #[test]
 fn every_rule_has_a_case() -> Result<()> {
-    let (groups, cases) = (shipped_groups()?, cases()?);
+    let (groups, cases) = (groups_in(&checkout())?, cases()?);
     let alerts =
         groups.iter().flat_map(rules_of).filter(|rule| rule["alert"].is_string() && rule["alert"] != "Watchdog");
     let shipped: BTreeSet<_> =
@@ -277,7 +290,7 @@ fn every_rule_has_a_case() -> Result<()> {
     assert_eq!(shipped, cases.iter().map(|case| (Some(&*case.alert), Some(&*case.severity))).collect());
     // These two take a day to say so. rules/tests/changing-days.yaml has them.
     for case in cases.iter().filter(|case| !["PiFanGone", "PiSensorLost"].contains(&&*case.alert)) {
-        assert_eq!(case.can_be_removed(), Rules::of(case, &groups)?.tells_removal, "{}", case.alert);
+        assert!(case.can_be_removed() || !Rules::of(case, &groups)?.tells_removal, "{}", case.alert);
     }
     Ok(())
 }

@@ -191,6 +191,7 @@ impl Life {
                 self.house.lose_power(starts, *dns_after)?;
                 self.history.outages.push(Outage { host: Host::Monitor, period: Period::closed(from, unix_now()) });
             }
+            Event::NewLetter => self.house.change_letter()?,
             Event::Upgrade(host) => self.house.upgrade(*host)?,
             Event::SetUpAgain => self.house.set_up("")?,
             Event::AddGuest => {

@@ -2,7 +2,10 @@
 //!
 //! Rules, routes and intervals are those that ship. Prometheus lets an alert expire after four minutes, so this takes half an hour.
 
+mod upgrade;
+
 use std::fs;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context, Result, anyhow, ensure};
@@ -40,6 +43,7 @@ struct Home {
     prometheus: u16,
     alertmanager: u16,
     folder: TempDir,
+    exporter: PathBuf,
 }
 
 impl Home {
@@ -74,7 +78,8 @@ scrape_configs:
             .replace("localhost:25", &format!("127.0.0.1:{}", free_port()?))
             .replace("/etc/alertmanager/gjallarhorn-token", &router.token_file().display().to_string());
         fs::write(folder.path().join("alertmanager.yml"), config)?;
-        Ok(Self { phone, router, running: Vec::new(), machines, prometheus, alertmanager, folder })
+        let exporter = program("gjallarhorn-exporter")?;
+        Ok(Self { phone, router, running: Vec::new(), machines, prometheus, alertmanager, folder, exporter })
     }
 
     /// The programs of a part, with their ports.
@@ -84,17 +89,17 @@ scrape_configs:
             Part::Router => Vec::new(),
             Part::Prometheus => {
                 let flags = [flag("config.file", "prometheus.yml"), flag("storage.tsdb.path", "prometheus")];
-                vec![(peer("prometheus").args(flags), self.prometheus)]
+                vec![(peer("prometheus").args(flags).arg("--web.enable-lifecycle"), self.prometheus)]
             }
             Part::Alertmanager => {
                 let flags = [flag("config.file", "alertmanager.yml"), flag("storage.path", "alertmanager")];
                 vec![(peer("alertmanager").args(flags).arg("--cluster.listen-address="), self.alertmanager)]
             }
             Part::Exporters => {
-                let path = program("gjallarhorn-exporter")?;
                 let exporter = |((host, ..), (machine, port)): (&(&str, &str, &str), &(Machine, u16))| {
-                    let program =
-                        Program::new("exporter", &path).args(["serve", "--role", "zfs", "--root"]).arg(machine.root());
+                    let program = Program::new("exporter", &self.exporter)
+                        .args(["serve", "--role", "zfs", "--root"])
+                        .arg(machine.root());
                     (program.args([flag("config", &format!("{host}.yml")), flag("state-dir", host)]), *port)
                 };
                 HOSTS.iter().zip(&self.machines).map(exporter).collect()

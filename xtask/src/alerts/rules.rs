@@ -14,7 +14,7 @@ pub struct Alert {
     /// The alert's name; empty for a recording rule.
     #[serde(rename = "alert", default)]
     pub name: String,
-    /// PromQL: the condition and the data that shows health, which are in a recording rule if the alert has one.
+    /// PromQL: the condition and the data that shows health or removal, from the recording rules if the alert has some.
     pub expr: String,
     /// Static labels.
     #[serde(default)]
@@ -31,7 +31,15 @@ struct File {
 
 #[derive(Deserialize)]
 struct Group {
-    rules: Vec<Alert>,
+    rules: Vec<Rule>,
+}
+
+#[derive(Deserialize)]
+struct Rule {
+    #[serde(default)]
+    record: String,
+    #[serde(flatten)]
+    rest: Alert,
 }
 
 pub use gjallarhorn_rules::SETS;
@@ -66,7 +74,10 @@ pub fn load_set(folder: &Path) -> Result<Vec<Alert>> {
 /// When the text is not a rule file.
 pub fn parse(text: &str) -> Result<Vec<Alert>> {
     let file: File = yaml_serde::from_str(text).context("read a rule file")?;
-    let rules = file.groups.into_iter().flat_map(|group| group.rules);
+    let rules: Vec<Rule> = file.groups.into_iter().flat_map(|group| group.rules).collect();
+    let terms = rules.iter().filter(|rule| rule.record.starts_with("gjallarhorn:term:"));
+    let terms: Vec<_> = terms.map(|rule| (rule.record.clone(), rule.rest.expr.clone())).collect();
+    let rules = rules.into_iter().map(|rule| rule.rest);
     let (recorded, mut alerts): (Vec<Alert>, Vec<Alert>) = rules.partition(|rule| rule.name.is_empty());
     for alert in &mut alerts {
         let is_own = |rule: &&Alert| {
@@ -75,6 +86,15 @@ pub fn parse(text: &str) -> Result<Vec<Alert>> {
         };
         if let Some(observation) = recorded.iter().find(is_own) {
             alert.expr.clone_from(&observation.expr);
+        }
+        let is_removal = |rule: &&Alert| rule.labels.get("alert_state").is_some_and(|state| state == "removed");
+        for clause in recorded.iter().filter(is_removal).flat_map(|rule| rule.expr.split("\nor ")) {
+            if clause.split(['"', '|']).any(|word| word == alert.name) || clause.contains("{alert_group=") {
+                alert.expr += &format!("\nor {clause}");
+            }
+        }
+        for term in terms.iter().rev() {
+            alert.expr = alert.expr.replace(&term.0, &format!("({})", term.1));
         }
     }
     Ok(alerts)

@@ -74,7 +74,7 @@ Kubernetes must not use kubectl.
 {{- range $key, $text := pick (.rule.annotations | default dict) "summary" "action" "description" }}
 {{- /* The roles run in different pods, so Prometheus has to choose. */}}
 {{- $explain := "gjallarhorn-exporter explain" }}
-{{- $any := print $explain " {{ $labels.role }}" }}
+{{- $any := print $explain " {{$labels.role}}" }}
 {{- if $.commands }}
 {{- $text = replace $any (printf `{{ if eq $labels.role "quorum" }}%s quorum{{ else }}%s{{ end }}` $explain $any) $text }}
 {{- end }}

@@ -39,6 +39,8 @@ spec:
 {{- $commands := include "gjallarhorn.commands" . | fromYamlArray }}
 {{- $settings := dict }}
 {{- include "gjallarhorn.alerts" (dict "root" . "into" $settings) }}
+{{- $groups := dict }}
+{{- include "gjallarhorn.groups" (dict "root" . "paths" $settings.paths "into" $groups) }}
 {{- range $path := $settings.paths }}
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -47,11 +49,11 @@ metadata:
   name: {{ include "gjallarhorn.name" $scope }}-{{ dir $path | base | trimSuffix "rules" }}{{ base $path | trimSuffix ".yaml" }}
   labels: {{- merge (include "gjallarhorn.labels" $scope | fromYaml) $stack.labels | toYaml | nindent 4 }}
 spec:
-  groups:
-    {{- range ($.Files.Get $path | fromYaml).groups }}
+  groups:{{ if not (get $groups $path) }} []{{ end }}
+    {{- range get $groups $path }}
     {{- if $settings.changed }}{{ include "gjallarhorn.rules" (dict "group" . "changed" $settings.changed) }}{{ end }}
     {{- $rules := list }}
-    {{- range .rules }}{{ if not (has (.alert | default .labels.alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
+    {{- range .rules }}{{ if not (has (.alert | default (.labels).alertname | default "") $monitoring.rules.disabled) }}{{ $rules = append $rules . }}{{ end }}{{ end }}
     {{- range $rules }}{{ include "gjallarhorn.replaceCommands" (dict "rule" . "commands" $commands) }}{{ end }}
     {{- if $rules }}
     - {{- set . "rules" $rules | toYaml | nindent 6 }}

@@ -4,12 +4,15 @@
 
 use std::path::Path;
 
+use gjallarhorn_host::mounts;
 use gjallarhorn_host::root::{Root, absent_is};
 use gjallarhorn_service::{Failure, FailureKind, bounded};
 
 const FOLDER: &str = "sys/fs/ext4";
 /// The largest attribute: one number.
 const LIMIT_BYTES: usize = 64;
+/// A node of Kubernetes has thousands of mounts.
+const MOUNTS_LIMIT: usize = 8 << 20;
 
 /// A mounted ext4 file system.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,6 +47,17 @@ pub fn devices(root: &Root) -> Result<Vec<String>, Failure> {
     Ok(root.list(FOLDER)?.into_iter().filter(|name| name != "features").collect())
 }
 
+/// Each device with its mount point, as far as that can be read. Without it, an alert knows the file system by its device.
+pub(crate) fn mount_points<'a>(root: &Root, filesystems: &'a [Filesystem]) -> Vec<(&'a str, String)> {
+    let file = if root.is_own() { "proc/self/mountinfo" } else { "proc/1/mountinfo" };
+    let Ok(mountinfo) = root.read(file, MOUNTS_LIMIT) else { return Vec::new() };
+    let with_point = |filesystem: &'a Filesystem| {
+        let number = root.read(&format!("sys/class/block/{}/dev", filesystem.device), LIMIT_BYTES).ok()?;
+        Some((filesystem.device.as_str(), mounts::point_of(&mountinfo, number.trim_ascii())?))
+    };
+    filesystems.iter().filter_map(with_point).collect()
+}
+
 fn filesystem(root: &Root, device: &str) -> Result<Filesystem, Failure> {
     let errors = number(root, device, "errors_count")?;
     let last_error = number(root, device, "last_error_time")?;
@@ -61,6 +75,22 @@ fn number(root: &Root, device: &str, attribute: &str) -> Result<u64, Failure> {
 mod tests {
     use super::*;
     use crate::role::tests::Host;
+
+    #[test]
+    fn a_device_is_found_among_the_mounts_by_its_number() {
+        let host = Host::new(&[
+            ("sys/class/block/mmcblk0p2/dev", "179:2\n"),
+            ("sys/class/block/dm-0/dev", "253:0\n"),
+            (
+                "proc/1/mountinfo",
+                "30 1 179:2 / /mnt/again rw - ext4 /dev/root rw\n22 1 179:2 / / rw - ext4 /dev/root rw\n\
+                 40 22 253:0 /a /b rw - ext4 /dev/mapper/x rw\n41 22 253:0 / /my\\040films rw - ext4 /dev/mapper/x rw\n",
+            ),
+        ]);
+        let all =
+            ["mmcblk0p2", "dm-0", "sda1"].map(|name| Filesystem { device: name.into(), errors: 0, last_error: None });
+        assert_eq!(mount_points(&host.root(), &all), [("mmcblk0p2", "/".into()), ("dm-0", "/my films".into())]);
+    }
 
     #[test]
     fn errors_and_their_time_are_read() {

@@ -248,21 +248,25 @@ const WINDOWS: [(&str, &str); 5] =
 
 /// A line of a rule file whose waiting is cut short.
 fn hastened(line: &str, pace: Pace) -> String {
-    // The lines that end with the seconds of an alert's `for` and `clears_after`.
-    let waits = line.contains("gjallarhorn:alert:lasted{alertname")
-        || line.contains("time() - gjallarhorn:alert:open{alertname");
-    let (start, last) = line.rsplit_once(' ').unwrap_or(("", line));
-    let line = match last.parse() {
-        Ok(seconds) if waits => format!("{start} {}", pace.seconds(seconds)),
-        // A count shows health if there is data from the beginning of its window.
-        _ if start.ends_with(" offset") && !line.contains("gjallarhorn:") => {
-            format!("{start} 10s{}", last.trim_start_matches(char::is_alphanumeric))
-        }
-        _ if COUNTS.iter().any(|function| line.contains(function)) => {
-            WINDOWS.iter().fold(line.to_owned(), |line, (window, short)| line.replace(window, short))
-        }
-        _ => line.to_owned(),
-    };
+    let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
+    for at in 2..words.len() {
+        let (series, operator) = (&words[at - 2], words[at - 1].as_str());
+        let rest = words[at].trim_start_matches(char::is_alphanumeric);
+        let is_recorded = series.contains("gjallarhorn:");
+        words[at] = match words[at][..words[at].len() - rest.len()].parse() {
+            // The seconds of an alert's `for` and `clears_after`.
+            Ok(seconds) if is_recorded && series.contains("{alertname") && [">=", "<"].contains(&operator) => {
+                format!("{}{rest}", pace.seconds(seconds))
+            }
+            // A count shows health if there is data from the beginning of its window.
+            _ if operator == "offset" && !is_recorded && at + 1 == words.len() => format!("10s{rest}"),
+            _ => continue,
+        };
+    }
+    let mut line = words.join(" ");
+    if COUNTS.iter().any(|function| line.contains(function)) {
+        line = WINDOWS.iter().fold(line, |line, (window, short)| line.replace(window, short));
+    }
     line + "\n"
 }
 

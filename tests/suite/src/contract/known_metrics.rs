@@ -81,7 +81,7 @@ impl KnownMetrics {
 
     /// Adds the series in which the rules remember their alerts, with the labels that are not those of a single alert.
     fn with_recorded(mut self) -> Self {
-        let own = ["alertname", "severity", "alert_group", "alert_id", "alert_state", "cluster"];
+        let own = ["alertname", "severity", "alert_group", "alert_id", "alert_state", "alert_subject", "cluster"];
         let labels: BTreeMap<String, Values> =
             own.iter().chain(TARGET).map(|name| ((*name).to_owned(), None)).collect();
         self.0.extend(gjallarhorn_rules::RECORDED.iter().map(|name| ((*name).to_owned(), labels.clone())));

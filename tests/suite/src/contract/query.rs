@@ -116,7 +116,13 @@ pub fn inside_template(template: &str) -> Vec<String> {
         let rest = rest.strip_prefix("(printf ").unwrap_or(rest);
         let Some(quote) = rest.chars().next().filter(|quote| ['`', '"'].contains(quote)) else { continue };
         if let Some(text) = rest[1..].split(quote).next() {
-            found.push(text.replace("%q", "\"x\"").replace("%s", "x").replace("%d", "1").replace("%f", "1"));
+            found.push(
+                text.replace("{%s", "{job=%q")
+                    .replace("%q", "\"x\"")
+                    .replace("%s", "x")
+                    .replace("%d", "1")
+                    .replace("%f", "1"),
+            );
         }
     }
     found

@@ -39,7 +39,7 @@ fn exceptions(alert: &Alert) -> Option<Value> {
 fn expression(groups: &Groups, name: &str, severity: &str, is_alerting: bool) -> String {
     let is_it = |rule: &&Value| match is_alerting {
         true => rule["alert"] == name,
-        false => rule["record"] == "gjallarhorn:alert:observed" && rule["labels"]["alertname"] == name,
+        false => rule["record"] == "gjallarhorn:check" && rule["labels"]["alertname"] == name,
     };
     let rules = groups.values().flatten().filter(is_it).filter(|rule| rule["labels"]["severity"] == severity);
     rules.filter_map(|rule| rule["expr"].as_str()).collect()
@@ -55,9 +55,11 @@ fn each_setting_changes_the_expression_of_its_alert() -> Result<()> {
             (of_router(&numbers(position, |one| one.min)?)?, of_router(&numbers(position, |one| one.max)?)?);
         for (name, _, severity) in rules().filter(|(_, alert, _)| alert.numbers.len() > position) {
             // The part before `while` and `healthy`.
-            let fault =
-                |groups| expression(groups, name, severity, false).split("# Once the").next().map(str::to_owned);
-            let fault = |groups| fault(groups).and_then(|text| text.split("# Without the").next().map(str::to_owned));
+            let fault = |groups| {
+                let (text, open) = (expression(groups, name, severity, false), "gjallarhorn:current");
+                let before = text.split_once(&format!(") ({open}")).and_then(|(text, _)| text.rsplit_once("\nor on("));
+                before.map_or(text.as_str(), |(fault, _)| fault).split("\"alert_id\"").next().map(str::to_owned)
+            };
             ensure!(fault(&low) != fault(&high), "number {position} of {name} does not change its fault");
             changed += 1;
         }
@@ -74,14 +76,40 @@ fn each_setting_changes_the_expression_of_its_alert() -> Result<()> {
     Ok(())
 }
 
-fn assert_same(helm: &str, settings: &str) -> Result<Groups> {
-    let (router, chart) = (of_router(settings)?, of_chart(helm, settings)?);
-    assert_eq!(Vec::from_iter(router.keys()), Vec::from_iter(chart.keys()));
-    for (router, chart) in router.values().zip(chart.values()) {
-        router.iter().zip(chart).for_each(|(router, chart)| assert_eq!(router, chart));
-        assert_eq!(router.len(), chart.len());
+/// The rules of each alert, and the series that the rule for the state ends because their alert is off. The chart has other groups.
+fn by_alert(groups: &Groups) -> Groups {
+    let mut alerts = Groups::new();
+    for rule in groups.values().flatten() {
+        let expr = rule["expr"].as_str().unwrap_or_default();
+        if let Some(name) = rule["alert"].as_str().or(rule["labels"]["alertname"].as_str()) {
+            alerts.entry(name.to_owned()).or_default().push(rule.clone());
+        } else if rule["labels"]["alert_state"] == "removed" {
+            alerts.insert(expr.to_owned(), Vec::new());
+        } else if let Some((off, _)) =
+            expr.strip_prefix("label_replace(0 * (").and_then(|rest| rest.split_once(") + time()"))
+        {
+            alerts.extend(off.split(" or ").map(|series| (series.to_owned(), Vec::new())));
+        }
     }
-    Ok(router)
+    alerts
+}
+
+/// Returns the rules of the chart.
+fn assert_same(helm: &str, settings: &str) -> Result<Groups> {
+    let groups = of_chart(helm, settings)?;
+    let (router, chart) = (by_alert(&of_router(settings)?), by_alert(&groups));
+    assert_eq!(Vec::from_iter(router.keys()), Vec::from_iter(chart.keys()));
+    router.values().zip(chart.values()).for_each(|(router, chart)| assert_eq!(router, chart));
+    Ok(groups)
+}
+
+#[test]
+#[ignore = "needs promtool and Helm"]
+fn alerts_fire_in_the_groups_of_the_chart() -> Result<()> {
+    let folder = temporary()?;
+    let file = folder.path().join("rules.yaml");
+    write(&of_chart(&helm()?, TANK_AND_PI)?, &file)?;
+    has_tank_and_pi(&[&file])
 }
 
 #[test]

@@ -1,9 +1,12 @@
 //! Reads `rules/tests/gaps.txt`, and makes the samples of a case.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_suite::promtool::seconds;
+use gjallarhorn_engine::Labels;
+use gjallarhorn_suite::promtool::{label_sets, seconds};
+
+use super::names::{self, Age, Change};
 
 /// The series of one alerting rule.
 #[derive(Debug, Default)]
@@ -14,8 +17,8 @@ pub(super) struct Case {
     pub(super) within: u64,
     /// Seconds of healthy data that it needs before the fault.
     pub(super) after: u64,
-    /// Each selector with its values, in the order of [`Column`].
-    series: Vec<(String, Vec<String>)>,
+    /// Each series with its values, in the order of [`Column`].
+    series: Vec<(Labels, Vec<String>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,8 +35,8 @@ pub(super) struct Phase {
     pub(super) column: Column,
     /// The metrics of a target that are missing, as `metric instance`.
     pub(super) missing: BTreeSet<String>,
-    /// The values of a label of the target that changes, as that of a pod does. Two if both targets are scraped.
-    pub(super) generations: &'static [&'static str],
+    /// Which names the series have. Both if two targets are scraped.
+    pub(super) ages: &'static [Age],
 }
 
 pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
@@ -42,7 +45,11 @@ pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         match words.as_slice() {
             [series, values @ ..] if line.starts_with(' ') => {
-                cases.last_mut().context("a series without an alert")?.series.push((complete(series), values.to_vec()));
+                cases
+                    .last_mut()
+                    .context("a series without an alert")?
+                    .series
+                    .push((complete(series)?, values.to_vec()));
             }
             [alert, severity, rest @ ..] => {
                 let span =
@@ -62,21 +69,41 @@ pub(super) fn parse(text: &str) -> Result<Vec<Case>> {
     Ok(cases)
 }
 
-/// The selector with `job` and `instance`, and without its closing brace.
-fn complete(series: &str) -> String {
-    let (name, labels) = series.trim_end_matches('}').split_once('{').unwrap_or((series, ""));
-    let defaults = ["job=\"gjallarhorn-exporter\"", "instance=\"odin\""];
-    let is_missing =
-        |default: &&str| default.split_once('=').is_some_and(|(key, _)| !labels.contains(&format!("{key}=")));
-    let labels: Vec<&str> =
-        defaults.into_iter().filter(is_missing).chain([labels]).filter(|part| !part.is_empty()).collect();
-    format!("{name}{{{}", labels.join(","))
+/// The labels of a selector, with its name, `job` and `instance`.
+fn complete(series: &str) -> Result<Labels> {
+    let name = series.split('{').next().unwrap_or_default();
+    let defaults = [("__name__", name), ("job", "gjallarhorn-exporter"), ("instance", "odin")];
+    let defaults = defaults.map(|(name, value)| (name.to_owned(), value.to_owned()));
+    Ok(defaults.into_iter().chain(label_sets(series)?.into_iter().flatten()).collect())
 }
 
-/// `metric instance` of a selector. The series of one metric of one target come and go together.
-fn metric(series: &str) -> String {
-    let instance = series.split_once("instance=").and_then(|(_, rest)| rest.split('"').nth(1));
-    format!("{} {}", series.split('{').next().unwrap_or_default(), instance.unwrap_or_default())
+/// `metric instance` of a series. The series of one metric of one target come and go together.
+fn metric(series: &Labels) -> String {
+    format!("{} {}", series["__name__"], series["instance"])
+}
+
+/// The value that a text of a column has at a scrape.
+fn value(text: &str, second: u64, interval: u64, counter: &mut f64) -> Result<Option<f64>> {
+    Ok(if let Some((start, rate)) = text.split_once('+') {
+        *counter += rate.parse::<f64>()? * interval as f64 / 60.0;
+        Some(*counter + if start.is_empty() { 0.0 } else { start.parse()? })
+    } else if let Some(age) = text.strip_prefix("now-") {
+        Some(second as f64 - age.parse::<f64>()?)
+    } else {
+        (text != "-").then(|| text.parse()).transpose()?
+    })
+}
+
+/// One of the `input_series` of promtool.
+fn input_series(labels: &Labels, samples: &[Option<f64>]) -> serde_json::Value {
+    let word = |(at, sample): (usize, &Option<f64>)| match sample {
+        Some(value) => value.to_string(),
+        None if at > 0 && samples[at - 1].is_some() => "stale".to_owned(),
+        None => "_".to_owned(),
+    };
+    let labels: Vec<String> = labels.iter().map(|(name, value)| format!("{name}={value:?}")).collect();
+    let words: Vec<String> = samples.iter().enumerate().map(word).collect();
+    serde_json::json!({"series": format!("{{{}}}", labels.join(",")), "values": words.join(" ")})
 }
 
 impl Case {
@@ -89,33 +116,44 @@ impl Case {
         self.series.iter().all(|(_, values)| values.len() == 3)
     }
 
-    /// The `input_series` of promtool, for a scrape every `interval` seconds.
-    pub(super) fn input(&self, phases: &[Phase], interval: u64) -> Result<Vec<serde_json::Value>> {
-        let generations: BTreeSet<&str> = phases.iter().flat_map(|phase| phase.generations).copied().collect();
-        let mut input = Vec::new();
-        for ((series, values), generation) in
-            self.series.iter().flat_map(|one| generations.iter().map(move |name| (one, name)))
-        {
-            let (mut words, mut counter, mut was_there) = (Vec::new(), 0.0, false);
-            let scrapes = phases.iter().flat_map(|phase| (0..phase.seconds / interval).map(move |_| phase));
-            for (phase, second) in scrapes.zip((0..).step_by(interval as usize)) {
-                let text = &values[phase.column as usize];
-                let value = if let Some((start, rate)) = text.split_once('+') {
-                    counter += rate.parse::<f64>()? * interval as f64 / 60.0;
-                    Some(counter + if start.is_empty() { 0.0 } else { start.parse()? })
-                } else if let Some(age) = text.strip_prefix("now-") {
-                    Some(f64::from(second) - age.parse::<f64>()?)
-                } else {
-                    (text != "-").then(|| text.parse()).transpose()?
-                };
-                let value = value
-                    .filter(|_| phase.generations.contains(generation) && !phase.missing.contains(&metric(series)));
-                words.push(value.map_or(if was_there { "stale" } else { "_" }.to_owned(), |value| value.to_string()));
-                was_there = value.is_some();
+    pub(super) fn can_be_swapped(&self) -> bool {
+        self.series.iter().any(|(series, _)| names::can_be_swapped(series))
+    }
+
+    /// Its series, and `up` for their targets unless the case is about that.
+    fn scraped(&self) -> Vec<(Labels, Vec<String>)> {
+        let mut all = self.series.clone();
+        if all.iter().all(|(series, _)| series["__name__"] != "up") {
+            for (series, _) in &self.series {
+                let up = [("__name__", "up"), ("job", &series["job"]), ("instance", &series["instance"])];
+                all.push((up.map(|(name, value)| (name.to_owned(), value.to_owned())).into(), vec!["1".to_owned(); 3]));
             }
-            let series = format!("{series},generation=\"{generation}\"}}");
-            input.push(serde_json::json!({"series": series, "values": words.join(" ")}));
         }
-        Ok(input)
+        all
+    }
+
+    /// The `input_series` of promtool, for a scrape every `interval` seconds.
+    pub(super) fn input(&self, phases: &[Phase], change: Change, interval: u64) -> Result<Vec<serde_json::Value>> {
+        let scrapes: Vec<&Phase> =
+            phases.iter().flat_map(|phase| (0..phase.seconds / interval).map(move |_| phase)).collect();
+        let mut samples: BTreeMap<Labels, Vec<Option<f64>>> = BTreeMap::new();
+        for ((series, values), age) in self.scraped().iter().flat_map(|one| [(one, Age::Old), (one, Age::New)]) {
+            let neighbour = names::neighbour(series, age).filter(|_| change == Change::Swap);
+            let own = (names::renamed(series, change, age), None);
+            for (labels, column) in neighbour.map(|labels| (labels, Some(Column::Healthy))).into_iter().chain([own]) {
+                let (samples, mut counter) = (samples.entry(labels).or_insert_with(|| vec![None; scrapes.len()]), 0.0);
+                for (at, phase) in scrapes.iter().enumerate() {
+                    let text = &values[column.unwrap_or(phase.column) as usize];
+                    let value = value(text, at as u64 * interval, interval, &mut counter)?;
+                    if phase.ages.contains(&age) && !phase.missing.contains(&metric(series)) {
+                        samples[at] = value;
+                    } else if change == Change::Swap && series["__name__"].ends_with("_total") {
+                        // Names are swapped at a boot, with which the counters begin anew.
+                        counter = 0.0;
+                    }
+                }
+            }
+        }
+        Ok(samples.iter().map(|(labels, samples)| input_series(labels, samples)).collect())
     }
 }

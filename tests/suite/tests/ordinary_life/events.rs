@@ -77,6 +77,8 @@ pub(super) enum Event {
     /// A person repairs a fault only after hearing of it.
     Repair(Fault),
     Reboot(Start),
+    /// The disk of odin that has a standing warning gets another letter.
+    NewLetter,
     /// All hosts and the DNS server lose their power. The hosts start in this order, and DNS so many seconds after the last.
     PowerCut {
         starts: Vec<Start>,
@@ -100,9 +102,13 @@ pub(super) fn standing() -> [Fault; 2] {
 pub(super) fn seeded(seed: u64, count: usize) -> Vec<Event> {
     let mut author = Author { dice: Dice::new(seed), faults: Vec::new(), has_guest: true, disks: 0 };
     let mut events = vec![Event::AllTold];
-    while events.len() < 2 * count {
+    let mut chosen = 0;
+    while chosen < count {
         if let Some(event) = author.next() {
+            let boots = matches!(event, Event::PowerCut { .. } | Event::Reboot(Start { host: Host::Odin, .. }));
             events.extend([Event::Pause(10 + author.dice.below(40)), event]);
+            events.extend((boots && author.running().contains(&Host::Odin)).then_some(Event::NewLetter));
+            chosen += 1;
         }
     }
     events

@@ -22,6 +22,10 @@ mkdir -p /srv/machine/sys/fs/ext4 /etc/systemd/system/gjallarhorn-exporter.servi
 printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/gjallarhorn-exporter serve --root /srv/machine\\n' \
   >/etc/systemd/system/gjallarhorn-exporter.service.d/recorded.conf";
 const POOL: &str = "cd /srv/machine; ln -s healthy pool; ln -s pool/proc pool/dev .; ln -s ../pool/sys/module sys/";
+/// `sda1` and `sdb1` are the two names of the file system at `/`.
+const MOUNTS: &str = "cd /srv/machine
+for state in healthy disk-gone exhausted; do mkdir -p $state/proc/1; echo '22 1 8:1 / / rw - ext4 /dev/root rw' >$state/proc/1/mountinfo; done
+for device in sda1 sdb1; do mkdir -p sys/class/block/$device; echo 8:1 >sys/class/block/$device/dev; done";
 /// Only a server on the same machine may be without TLS. This one passes each connection on, by name, so it needs the network and DNS.
 const FORWARD: &str = "
 printf '[Socket]\\nListenStream=127.0.0.1:PORT\\n[Install]\\nWantedBy=sockets.target\\n' >/etc/systemd/system/to-PORT.socket
@@ -60,6 +64,7 @@ impl House {
                     debian.put(&recordings.join(state), "/srv/machine")?;
                 }
                 debian.shell(POOL)?;
+                debian.shell(MOUNTS)?;
             }
             house.hosts.push(debian);
         }
@@ -112,6 +117,11 @@ impl House {
     pub(super) fn upgrade(&mut self, host: Host) -> Result<()> {
         let name = if host == Host::Monitor { "*" } else { "exporter_*" };
         self.host(host).shell(&format!("sudo apt install --yes --reinstall ./dist/gjallarhorn-{name}.deb")).map(drop)
+    }
+
+    pub(super) fn change_letter(&mut self) -> Result<()> {
+        let command = "cd /srv/machine/sys/fs/ext4; if [ -d sda1 ]; then mv sda1 sdb1; else mv sdb1 sda1; fi";
+        self.host(Host::Odin).shell(command).map(drop)
     }
 
     /// Causes a fault or repairs it. It outlasts a reboot and an upgrade.

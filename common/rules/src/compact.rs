@@ -1,0 +1,53 @@
+//! Leaves out of the generated rules what only a reader of their sources needs. The Prometheus Operator limits their size.
+
+/// An expression without comments. An indented line is appended to the line before it.
+pub(crate) fn expression(text: &str) -> String {
+    let mut joined = String::new();
+    for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
+        let is_inside_brackets = joined.ends_with('(') || line.trim_start().starts_with(')');
+        if !joined.is_empty() && !is_inside_brackets {
+            joined.push(if line.starts_with(' ') { ' ' } else { '\n' });
+        }
+        joined.push_str(line.trim());
+    }
+    joined
+}
+
+/// Lists of labels without their spaces. Prometheus formats an expression anew for its pages.
+pub(crate) fn lists(expression: &str) -> String {
+    let mut is_quoted = false;
+    let mut compact = String::new();
+    for letter in expression.chars() {
+        is_quoted ^= letter == '"' && !compact.ends_with('\\');
+        if letter != ' ' || is_quoted || !compact.ends_with(',') {
+            compact.push(letter);
+        }
+    }
+    compact.replace(" on (", " on(").replace(" by (", " by(").replace("_left (", "_left(")
+}
+
+/// A template without the spaces that it does not print.
+///
+/// The first of them becomes a line break: YAML keeps a text of several lines as it is, and would indent every 80 characters of one line.
+pub(crate) fn template(text: &str) -> String {
+    let text =
+        if text.contains(" -}} ") { text.replacen(" -}} ", " -}}\n", 1) } else { text.replacen(" {{- ", "\n{{- ", 1) };
+    let spaces =
+        [(" -}} {{- ", "}}{{"), (" {{- ", "{{"), (" -}} ", "}}"), ("{{ ", "{{"), (" }}", "}}"), (" := ", ":=")];
+    spaces.iter().fold(text, |text, (long, short)| text.replace(long, short))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_comments_and_spaces_go() {
+        assert_eq!(
+            expression("max(\n  a{x=\" # \"}\n  # why\n  or b\n) > 1\nunless c"),
+            "max(a{x=\" # \"} or b) > 1\nunless c"
+        );
+        assert_eq!(lists("a and on (x, y) f(b, \"1, 2\")"), "a and on(x,y) f(b,\"1, 2\")");
+        assert_eq!(template("{{ if .A -}} a {{- else -}} b {{ end }} c"), "{{if .A -}}\na{{else}}b {{end}} c");
+    }
+}

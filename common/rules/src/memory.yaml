@@ -1,0 +1,162 @@
+# The recording rules that remember the alerts of a group. rules/source/README.md lists their series.
+#
+# All of an alert's state is in series, so it outlasts a restart of Prometheus. Only set operators and `group_left` with a reduced right
+# side join them: a rule that fails here would affect every alert of its group.
+#
+# `last_over_time(…[1ms])` selects what this evaluation has recorded. After a restart, Prometheus does not mark the series of its last run
+# as stale.
+terms:
+  # A pattern, because the chart puts the names of several groups here.
+  group: alert_group=~"${name}"
+  key: (alertname, severity, alert_key)
+  open: gjallarhorn:alert:open{${group}}
+  current: gjallarhorn:current{${group}}
+  lasted: gjallarhorn:alert:lasted{${group}}
+  value: gjallarhorn:alert:value{${group}}
+  checked: last_over_time(gjallarhorn:check{${group},alert_state=""}[1ms])
+  found: last_over_time(gjallarhorn:fault{${group}}[1ms])
+  healthy: last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+  fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])
+  state: last_over_time(gjallarhorn:alert:state{${group}}[1ms])
+  interval: idelta(gjallarhorn:alert:evaluated{alert_group="${name}"}[3h])
+  address: (?:[0-9.]+|\\[.*\\]):\\d+
+  # What Kubernetes appends to the name of a Deployment.
+  pod_suffix: -[b-df-hj-np-tv-z2-9]{6,10}-\\w{5}
+  # Of our two programs, Prometheus, Alertmanager, node_exporter and smartctl_exporter. Another port may lead to another host.
+  usual_ports: 19134|19193|9090|9093|9100|9633
+  # The longest time between two sights of a fault that counts towards its `for`, unless evaluations are further apart.
+  longest_step: "150"
+  # After a start, a source may list its things late.
+  removed_after: 5m
+  # Seven days without data.
+  expiry: "604800"
+
+before:
+  # The alerts that were open after the last evaluation, and when each fault was last seen.
+  - record: gjallarhorn:alert:open
+    expr: last_over_time(gjallarhorn:alert:last_seen{${group}}[${memory}]) >= 0
+
+  # The same alerts with the labels that their fault had last, and for how many seconds it was seen. Checks match their data with these.
+  - record: gjallarhorn:current
+    expr: |-
+      0 * (topk by ${alert} (1, last_over_time(gjallarhorn:labels{${group}}[${memory}])) or on ${alert} ${open})
+      + on ${alert} group_left () max by ${alert} (last_over_time(${lasted}[${memory}]) and ${open})
+    labels: {alert_state: open}
+
+after:
+  # Each fault with `alert_key`, the name of its thing that outlasts a new device name, a new pod and a new form of `instance`.
+  - record: gjallarhorn:fault
+    expr: |-
+      label_replace(label_replace(label_replace(label_join(
+      ${checked} * on (job, instance) group_left (alert_key) topk by (job, instance) (
+        1, label_replace(up{pod!="",instance=~"${address}"} ^ 0, "alert_key", "$1", "pod", "(.+?)(${pod_suffix})?")
+      )
+      or ignoring (alert_key) ${checked},
+      "alert_key", "\t", "alert_key", "alert_id", "job", "instance", "alert_subject"),
+      # The workload and the id. A subject takes the place of the id, together with its target if the alert is about one.
+      "alert_key", "$1\t$2$3\t$4", "alert_key", "(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
+      # The workload stands for the address of its pod.
+      "alert_key", "$1$2", "alert_key", "([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
+      "alert_key", "$1$2", "alert_key", "(.*?):(?:${usual_ports})([/\t].*)")
+
+  # What is seen of each alert. A fault gets the `alert_id` of the alert that is open for its thing.
+  - record: gjallarhorn:alert:observed
+    expr: |-
+      label_replace(label_replace(
+      # The same id, unless it is known that another thing has it now.
+      ${found} and on ${alert} ${current} unless (
+        gjallarhorn:fault{alert_subject!=""} and on ${alert} gjallarhorn:current{alert_subject!=""}
+        unless on (alertname, severity, alert_id, alert_subject) ${current}
+      )
+      or ignoring (alert_id) ${found} * on ${key} group_left (alert_id) topk by ${key} (1, ${current} ^ 0)
+      # A new alert. If its id is in use, it gets another.
+      or on ${key} topk by ${key} (1, ${found} unless on ${alert} ${current})
+      or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
+      or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing"}[1ms])
+        # Data shows health only if the rule before this one has worked.
+        unless on () (${checked} unless on () ${found})
+      or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state="removed"}[1ms])
+      # Prometheus scrapes other targets, and this one no longer. The chart's pod for backups is no target while it waits for a node.
+      or on ${alert} label_replace(
+        gjallarhorn:current{${group},job!~"|gjallarhorn-exporter-backup",instance!=""} and on () up unless on (job, instance) up,
+        "alert_state", "removed", "", ""
+      ),
+      "alert_state", "fault", "alert_state", ""), "alert_state", "healthy", "alert_state", "open")
+
+  # When each fault was seen with which labels. A count of events still finds a target that is gone, so others come first.
+  - record: gjallarhorn:labels
+    expr: |-
+      ${fault} ^ 0 * time() and on (job, instance) up
+      or on ${alert} ${fault} ^ 0 * time() - 86400
+
+  # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
+  - record: gjallarhorn:alert:lasted
+    expr: |-
+      (time() - ${open} <= scalar(max(${interval} + 1 or vector(${longest_step}))) and on ${alert} ${fault} or 0 * ${open})
+      + on ${alert} group_left () max by ${alert} (${current})
+      # A new fault. If a plain rule of an earlier release had it, its time counts.
+      or on ${alert} (
+        0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
+        + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
+        or on ${alert} 0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
+      ) unless ignoring (alert_id) ${open}
+      # Two alerts cannot have the same labels, so this one shows its subject.
+      or on ${alert} 0 * group without (alert_state, alert_key) (topk by ${alert} (1, ${fault}))
+
+  # The last value of each fault, until health is seen.
+  - record: gjallarhorn:alert:value
+    expr: |-
+      (
+        0 * ${lasted} + on ${alert} group_left () max by ${alert} (${fault})
+        or last_over_time(${value}[${memory}]) and ${lasted}
+      )
+      unless on ${alert} ${healthy}
+
+  # The state of each alert, with its value, or with the time if it ends now.
+  - record: gjallarhorn:alert:state
+    expr: |-
+      label_replace(0 * ${open} + time() and on ${alert} ${healthy}, "alert_state", "healthy", "", "")
+      or on ${alert} label_replace(
+        ${value} and on ${alert} last_over_time(gjallarhorn:alert:observed{${group},alert_state=~"fault|clearing"}[1ms]),
+        "alert_state", "fault", "", ""
+      )
+      or on ${alert} label_replace(
+        0 * ${open} + time()
+        and on ${alert} last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])
+        and on ${alert} gjallarhorn:alert:observed{alert_state="removed"} offset ${removed_after},
+        "alert_state", "removed", "", ""
+      )
+      or on ${alert} label_replace(0 * (${open} < time() - ${expiry}) + time(), "alert_state", "expired", "", "")
+      or on ${alert} label_replace(${value}, "alert_state", "no_data", "", "")
+
+  # When each fault was last seen; -1 if its alert ends now.
+  - record: gjallarhorn:alert:last_seen
+    expr: |-
+      0 * ${lasted} + time() and on ${alert} ${fault}
+      or on ${alert} 0 * ${open} - 1
+        and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      or on ${alert} ${open}
+
+  - record: gjallarhorn:alert:evaluated
+    expr: vector(time())
+
+  # Since when there is no data.
+  - record: gjallarhorn:no_data
+    expr: floor(${open}) and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
+
+  # The value is the time. `format` is the annotation `evidence` for printf, which adds that time
+  # and the id. It changes only with the state, so there are few series.
+  - record: gjallarhorn:evidence
+    expr: |-
+      label_replace(label_join(label_replace(label_replace(
+      floor(time() * group by (alertname, severity, alert_id, alert_state) (${state}))
+      * on ${alert} group_left (seen) topk by ${alert} (
+        1, label_replace(${fault} ^ 0, "seen", "%.0[1]f", "", "") or on ${alert} count_values by ${alert} ("seen", floor(${open})) ^ 0
+      )
+      * on () group_left (interval) topk(
+        1, label_replace(count_values("interval", ceil(${interval})), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)
+      ),
+      # An id with a line break is quoted, as in the Watchdog alert.
+      "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
+      "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)")

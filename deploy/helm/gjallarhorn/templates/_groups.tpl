@@ -1,0 +1,37 @@
+{{/*
+Each rule file has its own copy of the rules that remember alerts. The operator has 512 KiB for all rules, so here several files share one
+copy in one group. The essential files make two groups, because `kubectl apply` takes no object above 256 KiB.
+
+Sets each of `paths` in `into` to its groups. The last file of a group has it, and the others have none. Their objects stay, because
+`kubectl apply` and Argo CD would not delete them, with the rules that they had before.
+*/}}
+{{- define "gjallarhorn.groups" }}
+{{- $bundles := dict }}{{ $own := "^gjallarhorn:(check|term)" }}
+{{- range sortAlpha .paths }}
+{{- $name := ternary "storage" (dir .) (regexMatch "^files/rules/(backup|datasets|smart|zfs)" .) }}
+{{- $_ := set $bundles $name (append (get $bundles $name | default list) .) }}{{ $_ = set $.into . list }}
+{{- end }}
+{{- range $paths := $bundles }}
+{{- $names := list }}{{ $checks := list }}{{ $alerts := list }}{{ $last := dict }}
+{{- range $paths }}
+{{- $groups := ($.root.Files.Get . | fromYaml).groups }}{{ $last = first $groups }}
+{{- range $groups }}
+{{- $names = append $names (trimPrefix "gjallarhorn-" .name) }}
+{{- range .rules }}
+{{- if .alert }}{{ $alerts = append $alerts . }}{{ else if regexMatch $own .record }}{{ $checks = append $checks . }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $rules := list }}
+{{- range $last.rules }}
+{{- if regexMatch $own (.record | default "") }}
+{{- $rules = concat $rules $checks }}{{ $checks = list }}
+{{- else if .record }}
+{{- /* A series keeps the `alert_group` of its file. */}}
+{{- $expr := replace (printf `=~"%s"` $last.name) (printf `=~"gjallarhorn-(%s)"` (join "|" $names)) .expr }}
+{{- $rules = append $rules (dict "record" .record "expr" $expr "labels" (ternary .labels (omit .labels "alert_group") (eq $expr .expr))) }}
+{{- end }}
+{{- end }}
+{{- $_ := set $.into (last $paths) (list (dict "name" $last.name "rules" (concat $rules $alerts))) }}
+{{- end }}
+{{- end }}

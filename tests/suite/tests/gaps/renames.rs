@@ -1,0 +1,103 @@
+//! Renames the thing of every alert, or its reporter, and upgrades its rules, while it fires.
+
+use gjallarhorn_rig::process::Program;
+
+use super::*;
+
+const INTERVALS: Intervals = Intervals { scrape: 120, evaluation: 120 };
+
+/// These compare with the past of their series, and a target with another name has none. They end as removed.
+const NEED_THEIR_PAST: &[&str] = &["ZfsPoolFillingUp", "BackupSpaceLow", "HostLinkSlow", "PiFanGone", "PiSensorLost"];
+
+fn has_ended(message: &Message) -> bool {
+    is_green(message) || message.line.contains(": removed,")
+}
+
+/// The alert rings once, and ends within 15 minutes of the repair, but not before. One about events waits for its window too.
+fn ends_after_repair(mut course: Course, case: &Case, rules: &Rules) -> Result<()> {
+    let repair = course.now();
+    course.add(Column::Healthy, case.within + 14 * MINUTE);
+    let messages = course.messages(case, rules)?;
+    let check = || {
+        check_rings(&messages)?;
+        ensure!(!messages.iter().any(|one| one.second < repair && has_ended(one)), "it ends while the fault stands");
+        ensure!(messages.last().is_some_and(has_ended), "it does not end");
+        Ok(())
+    };
+    check().with_context(|| format!("{:?}, repair at {repair} s\n{}", course.change, show(&messages)))
+}
+
+fn outlasts(change: Change, case: &Case, rules: &Rules) -> Result<()> {
+    let firing = || Course { change, ..Course::until_it_fires(case, rules, INTERVALS) };
+    ends_after_repair(Course { ages: &[Age::New], ..firing() }, case, rules).context("renamed by its repair")?;
+    let mut course = firing();
+    // Prometheus has both targets for a moment.
+    course.ages = if change == Change::Swap { &[Age::New] } else { &[Age::Old, Age::New] };
+    course.add(Column::Fault, 2 * MINUTE);
+    course.ages = &[Age::New];
+    course.add(Column::Fault, rules.wait + 20 * MINUTE);
+    if change != Change::Swap && NEED_THEIR_PAST.contains(&&*case.alert) {
+        let messages = course.messages(case, rules)?;
+        ensure!(!messages.iter().any(is_green), "it is called healthy:\n{}", show(&messages));
+        return Ok(());
+    }
+    ends_after_repair(course, case, rules)
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn an_alert_follows_its_thing_when_two_swap_their_names() -> Result<()> {
+    for_each(Case::can_be_swapped, |case, rules| outlasts(Change::Swap, case, rules))
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn an_alert_about_a_server_outlasts_its_pod() -> Result<()> {
+    let is_server = |case: &Case| ["AlertmanagerNotSending", "ConfigRejected"].contains(&&*case.alert);
+    for_each(is_server, |case, rules| outlasts(Change::Pod, case, rules))
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn every_alert_outlasts_a_new_name_of_its_reporter() -> Result<()> {
+    for_each(
+        |_| true,
+        |case, rules| outlasts(Change::Instance, case, rules).and_then(|()| outlasts(Change::Pod, case, rules)),
+    )
+}
+
+/// The rules of the first group, which find something only at these times.
+fn only_when(rules: &Rules, times: &str) -> Vec<Value> {
+    let limited = |rule: &Value| {
+        let mut rule = rule.clone();
+        rule["expr"] =
+            format!("({}\n) and on () vector(time()) {times}", rule["expr"].as_str().unwrap_or_default()).into();
+        rule
+    };
+    rules_of(&rules.groups[0]).map(limited).collect()
+}
+
+#[test]
+#[ignore = "needs promtool and the history of this repository"]
+fn every_alert_of_the_last_release_goes_on_after_an_upgrade() -> Result<()> {
+    let old = temporary()?;
+    let unpack = Program::new("git", "sh").args(["-c", "git archive f97d868a rules | tar -xC \"$0\""]).arg(old.path());
+    unpack.within(&checkout()).run(gjallarhorn_rig::wait::DEFAULT_TIMEOUT)?;
+    let old = groups_in(old.path())?;
+    // Only a remembered alert has recorded series to take over.
+    let is_old = |case: &Case| {
+        let is_own =
+            |rule: &Value| rule["labels"]["alertname"] == case.alert && rule["labels"]["severity"] == case.severity;
+        old.iter().flat_map(rules_of).any(is_own)
+    };
+    for_each(is_old, |case, new| {
+        let mut both = Rules::of(case, &old)?;
+        let mut course = Course::until_it_fires(case, &both, INTERVALS);
+        let upgrade = course.now();
+        // The new rules come first, because the old ones mark their series as stale.
+        let rules = [only_when(new, &format!(">= {upgrade}")), only_when(&both, &format!("< {upgrade}"))];
+        both.groups[0]["rules"] = rules.concat().into();
+        course.add(Column::Fault, 20 * MINUTE);
+        ends_after_repair(course, case, &both)
+    })
+}
