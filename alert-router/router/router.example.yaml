@@ -56,7 +56,7 @@ mail:
   server:
     host: mail.example.org
     port: 587
-    tls: starttls # or `tls` (the default on port 465), or `none` (this machine only)
+    tls: starttls # or `tls` (the default on port 465), or `none` (this machine, or a relay without a login)
     username: alerts@example.org
     password_file: /etc/gjallarhorn/mail-password
     hello: router.example.org

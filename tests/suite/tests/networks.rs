@@ -8,9 +8,9 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use gjallarhorn_rig::chain::{Router, Wiring};
 use gjallarhorn_rig::discord::{Limits, Peer};
-use gjallarhorn_rig::place::{program, temporary};
+use gjallarhorn_rig::place::{free_port, program, temporary};
 use gjallarhorn_rig::process::Program;
-use gjallarhorn_rig::smtp::Postfix;
+use gjallarhorn_rig::smtp::{Postfix, Scripted};
 use gjallarhorn_rig::wait::DEFAULT_TIMEOUT;
 use gjallarhorn_suite::tree::read;
 
@@ -120,5 +120,33 @@ fn a_heartbeat_without_tls_is_sent_in_the_local_network_and_elsewhere_if_it_is_a
         let output = shell.arg(program("gjallarhorn-router")?).args([address, allow_http]).run(DEFAULT_TIMEOUT)?;
         assert!(output.contains(result) && output.contains(words), "{output}");
     }
+    Ok(())
+}
+
+#[test]
+fn mail_goes_to_a_relay_without_tls_once_that_is_asked_for() -> Result<()> {
+    let (relay, folder) = (Scripted::start()?, temporary()?);
+    let config = folder.path().join("router.yaml");
+    std::fs::write(
+        &config,
+        format!("listen: ['127.0.0.1:{}']\nstate_dir: {}\n", free_port()?, folder.path().display()),
+    )?;
+    let router = |line: &str| {
+        Program::new("router", program("gjallarhorn-router")?)
+            .args(line.split(' '))
+            .arg("--config")
+            .arg(&config)
+            .run(DEFAULT_TIMEOUT)
+    };
+    // The router does not know this short form of 127.0.0.1, so it takes the relay for another machine.
+    let setup = format!("setup --yes --mail-to me@example.org --mail-server 127.1:{}", relay.port());
+    let refusal = format!("{:#}", router(&setup).err().context("it has turned encryption off by itself")?);
+    assert!(refusal.contains("--mail-no-tls") && relay.mailbox().is_empty(), "{refusal}");
+    router(&format!("{setup} --mail-no-tls"))?;
+    let checked = router("check")?;
+    assert!(checked.contains("no login configured, not encrypted"), "{checked}");
+    let before = relay.mailbox().len();
+    router("send-test")?;
+    assert!(relay.mailbox().len() > before);
     Ok(())
 }

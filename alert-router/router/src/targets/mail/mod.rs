@@ -108,7 +108,7 @@ pub enum Tls {
     Starttls,
     /// TLS from the first byte.
     Tls,
-    /// Not at all; only for a server on this machine.
+    /// Not at all; for a server on this machine, or a relay without a login.
     None,
 }
 
@@ -199,8 +199,8 @@ impl Mail {
         if server.username.is_some() != server.password_file.is_some() {
             errors.push("mail.server: username and password_file belong together: only one is set".into());
         }
-        if server.tls == Tls::None && !is_this_machine(&server.host) {
-            errors.push(format!("mail.server: `tls: none` is for a server on this machine only: {}", server.host));
+        if server.tls == Tls::None && server.username.is_some() && !is_this_machine(&server.host) {
+            errors.push(format!("mail.server: `tls: none` would send the password to {} unencrypted. Use `tls: starttls`, or remove `username` and `password_file`", server.host));
         }
         errors
     }
@@ -223,7 +223,8 @@ impl MailServer {
         match Session::new(&settings).check().await {
             Ok(greeting) => {
                 let login = if settings.login.is_some() { "login accepted" } else { "no login configured" };
-                Ok(format!("{greeting}, {login}"))
+                let plain = if self.tls == Tls::None && !is_this_machine(&self.host) { ", not encrypted" } else { "" };
+                Ok(format!("{greeting}, {login}{plain}"))
             }
             Err(error) => bail!("{}", credentials.secrets.scrub(&error.to_string())),
         }

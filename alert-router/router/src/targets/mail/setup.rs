@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
+use super::smtp::NO_STARTTLS;
 use super::{Mail, MailServer, Tls};
 use crate::targets::setup::{Given, Kind, Setup, check, existing_or, scalar};
 use crate::terminal::{ask, ask_secret, ask_yes, print};
@@ -28,6 +29,9 @@ pub struct Flags {
     /// File with the password for the mail server
     #[arg(long, value_name = "FILE", requires = "mail_username")]
     pub mail_password_file: Option<PathBuf>,
+    /// Send mail unencrypted (`tls: none`), to a relay in your own network that needs no login
+    #[arg(long, requires = "mail_server", conflicts_with = "mail_username")]
+    pub mail_no_tls: bool,
 }
 
 /// What is known of the mail server and its recipient.
@@ -43,6 +47,8 @@ struct MailAnswers {
     username: String,
     /// The password; `None` keeps the one that is stored.
     password: Option<Given>,
+    /// The person has agreed to mail without encryption.
+    is_plain: bool,
 }
 
 impl Kind for Option<Mail> {
@@ -51,7 +57,7 @@ impl Kind for Option<Mail> {
     fn set_up(&mut self, flags: &Flags, setup: &mut Setup) -> Result<()> {
         if let (Some(server), Some(to)) = (&flags.mail_server, &flags.mail_to) {
             let typed = setup.typed.take().map(Given::typed);
-            return set(
+            return set_or_ask(
                 self,
                 setup,
                 &MailAnswers {
@@ -60,6 +66,7 @@ impl Kind for Option<Mail> {
                     from: flags.mail_from.as_ref().unwrap_or(to).clone(),
                     username: flags.mail_username.clone().unwrap_or_default(),
                     password: flags.mail_password_file.as_deref().map(Given::in_file).transpose()?.or(typed),
+                    is_plain: flags.mail_no_tls,
                 },
             );
         }
@@ -70,7 +77,7 @@ impl Kind for Option<Mail> {
         let change = answers.server.is_empty() || ask_yes(&format!("Change the mail to {}?", answers.to), false)?;
         let has_password = self.as_ref().is_some_and(|mail| mail.server.password_file.is_some());
         while change && ask_mail(&mut answers, has_password)? {
-            match set(self, setup, &answers) {
+            match set_or_ask(self, setup, &answers) {
                 Ok(()) => break,
                 Err(error) => print(&format!("{error:#}\n")),
             }
@@ -123,6 +130,23 @@ fn stored(mail: &Mail) -> MailAnswers {
         from: mail.from.clone(),
         username: username.clone().unwrap_or_default(),
         password: None,
+        is_plain: false,
+    }
+}
+
+/// The same as [`set`]. If a server without a login has no STARTTLS, the person decides.
+fn set_or_ask(section: &mut Option<Mail>, setup: &mut Setup, answers: &MailAnswers) -> Result<()> {
+    match set(section, setup, answers) {
+        Err(error) if answers.username.is_empty() && format!("{error:#}").contains(NO_STARTTLS) => {
+            let question = "This server has no encryption. Is it a relay in your own network?";
+            ensure!(
+                setup.asks && ask_yes(question, false)?,
+                "{}: {NO_STARTTLS}. For a relay in your own network, use --mail-server with --mail-no-tls",
+                answers.server
+            );
+            set(section, setup, &MailAnswers { is_plain: true, ..answers.clone() })
+        }
+        result => result,
     }
 }
 
@@ -144,6 +168,12 @@ fn set(section: &mut Option<Mail>, setup: &mut Setup, answers: &MailAnswers) -> 
     to.insert(existing_or(&to, "mail"), answers.to.clone());
     let file = server.password_file.take().unwrap_or_else(|| setup.new_file("mail-password"));
     let has_login = !answers.username.is_empty();
+    if answers.is_plain {
+        server.tls = Tls::None;
+    } else if has_login && server.tls == Tls::None {
+        // A relay that gets a login needs encryption from now on.
+        server.tls = MailServer::new(host, port).tls;
+    }
     server.username = has_login.then(|| answers.username.clone());
     let given = answers.password.as_ref().filter(|_| has_login);
     server.password_file = has_login.then(|| given.map_or(&file, |given| &given.place).clone());

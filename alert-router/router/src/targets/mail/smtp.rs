@@ -20,6 +20,9 @@ use super::smtp_error::{SmtpError, Step};
 use super::stream::{self, Encrypted};
 pub use crate::names::is_this_machine;
 
+/// Why no mail is sent to a relay without TLS.
+pub(super) const NO_STARTTLS: &str = "the server offers no STARTTLS";
+
 /// How the connection is encrypted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Encryption {
@@ -28,7 +31,7 @@ pub enum Encryption {
     StartTls,
     /// TLS from the first byte.
     Tls,
-    /// Not at all. Only to this machine.
+    /// Not at all. With a login, only to this machine.
     None,
 }
 
@@ -136,7 +139,7 @@ impl<'a> Session<'a> {
 
     async fn connect(&mut self) -> Result<AsyncSmtpConnection, SmtpError> {
         let settings = self.settings;
-        if settings.encryption == Encryption::None && !is_this_machine(&settings.host) {
+        if settings.encryption == Encryption::None && settings.login.is_some() && !is_this_machine(&settings.host) {
             return Err(SmtpError::settings(
                 Step::Tls,
                 format!("{} is not this machine, and `tls: none` would send passwords in the clear", settings.host),
@@ -161,7 +164,9 @@ impl<'a> Session<'a> {
         self.step = Step::Tls;
         if !plain.can_starttls() {
             plain.abort().await;
-            return Err(SmtpError::settings(Step::Tls, "the server offers no STARTTLS"));
+            let advice =
+                if settings.login.is_none() { ". For a relay in your own network, set `tls: none`" } else { "" };
+            return Err(SmtpError::settings(Step::Tls, format!("{NO_STARTTLS}{advice}")));
         }
         plain.command(Starttls).await.map_err(|error| self.failed(&error))?;
         // With it goes all that the server has said without encryption.
