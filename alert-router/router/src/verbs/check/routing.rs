@@ -5,9 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use gjallarhorn_engine::Labels;
 
 use super::alertmanager::{Alertmanager, Receiver};
-use super::finding::{Finding, Kind, names, shown};
+use super::finding::{Finding, Kind, names, shown, time};
 use super::routes::{Condition, Known, Route};
 use super::shipped::{self, ALERTS, WATCHDOG};
+
+/// The longest `repeat_interval`, in seconds, with which a critical alert reminds in time.
+const LONGEST_REPEAT: u64 = 4 * 3600;
 
 /// The receivers that send to this router.
 #[derive(Debug, Default)]
@@ -64,6 +67,7 @@ impl Alerts {
 pub(super) fn judge(alertmanager: &Alertmanager, own: &Own<'_>, alerts: &Alerts) -> Vec<Finding> {
     let mut findings = astray(&alertmanager.route, own, alerts);
     findings.extend(held(&alertmanager.route, own, alerts));
+    findings.extend(seldom(&alertmanager.route, own, alerts));
     findings.extend(own.likely.iter().flat_map(|name| settings(alertmanager, name)));
     findings.extend(doubled(alertmanager, &own.likely));
     findings.extend(silenced(alertmanager, alerts));
@@ -131,6 +135,23 @@ fn held(route: &Route, own: &Own<'_>, alerts: &Alerts) -> Option<Finding> {
     let what =
         format!("Alertmanager holds critical alerts back at some hours, by the time interval `{}`", names(&intervals));
     (!intervals.is_empty()).then(|| Finding::warning(what))
+}
+
+/// Routes to this router that repeat their alerts too seldom.
+fn seldom(route: &Route, own: &Own<'_>, alerts: &Alerts) -> Option<Finding> {
+    let ringing = alerts.each().filter(|(_, alert)| alert.labels.get("severity").is_none_or(|one| one != "info"));
+    let routes = ringing.flat_map(|(_, alert)| route.fate(alert, &own.likely).arrivals);
+    let slowest =
+        routes.filter(|route| route.repeat_interval > LONGEST_REPEAT).max_by_key(|route| route.repeat_interval)?;
+    let which = match names(slowest.conditions.iter().map(|condition| &condition.text)).as_str() {
+        "" => format!("to `{}`", shown(&slowest.receiver)),
+        matchers => format!("for {matchers}"),
+    };
+    let what = format!(
+        "Alertmanager's route {which} repeats an alert only every {}. The router reminds only when an alert is repeated. In that route:",
+        time(slowest.repeat_interval)
+    );
+    Some(Finding { kind: Kind::Warning, ..Finding::new(what, "repeat_interval: 4h") })
 }
 
 /// What a webhook for this router must not set.
@@ -213,4 +234,26 @@ fn goes_both_ways(route: &Route, discord: &BTreeSet<&str>, own: &BTreeSet<&str>)
     };
     route.routes.iter().enumerate().any(|(index, first)| is_both(index, first))
         || route.routes.iter().any(|child| goes_both_ways(child, discord, own))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    #[test]
+    fn a_long_repeat_interval_counts_only_on_the_way_to_this_router() {
+        let said = |child: Value| {
+            let root = json!({"receiver": "other", "repeat_interval": "12h", "routes": [child]});
+            let route = Route::new(&serde_json::from_value(root).unwrap(), &Route::default());
+            let alerts = ALERTS.iter().map(|alert| (alert.name.as_str(), alert.labels.clone())).collect();
+            let own = Own { likely: ["own"].into(), ..Own::default() };
+            seldom(&route, &own, &Alerts { alerts, open: BTreeSet::new() }).map(|finding| finding.text(""))
+        };
+        let inherited = said(json!({"receiver": "own"})).unwrap();
+        assert!(inherited.starts_with("warning: Alertmanager's route to `own` repeats an alert only every 12 h"));
+        assert_eq!(said(json!({"receiver": "own", "repeat_interval": "4h", "match": {"severity": "critical"}})), None);
+        assert_eq!(said(json!({"receiver": "own", "match": {"severity": "info"}})), None);
+    }
 }
