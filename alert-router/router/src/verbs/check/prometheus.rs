@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use anyhow::Result;
+use anyhow::{Result, bail};
 use jiff::Timestamp;
 use serde::Deserialize;
 
 use super::finding::{Finding, names, shown};
 use super::rules::Group;
 use super::server::{Server, address, configuration, date};
+use crate::verbs::prometheus_version::{BUILD_INFO, BuildInfo, FORMAT_QUERY, too_old_by};
 
 /// How long it may take to list targets and Alertmanagers after a reload.
 const DISCOVERY: Duration = Duration::from_secs(7);
@@ -146,10 +147,13 @@ struct Alertmanagers {
 /// Asks Prometheus.
 ///
 /// # Errors
-/// It does not answer, or not as Prometheus does.
+/// It does not answer, or not as Prometheus does. It is too old for the rules.
 pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
     let has_reloaded = reload(server).await;
     let targets: Answer<Targets> = server.get("/api/v1/targets?state=active").await?;
+    if let Some(too_old) = too_old(server).await {
+        bail!(too_old);
+    }
     let roles: Answer<Found> = server.get("/api/v1/query?query=gjallarhorn_role_active%3D%3D1").await?;
     let hosts: Answer<Found> = server.get("/api/v1/query?query=node_conformity_info").await?;
     let rules: Answer<Groups> = server.get("/api/v1/rules?exclude_alerts=true").await?;
@@ -166,6 +170,12 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
             .map(|config| config.alerting),
         alertmanagers: alertmanagers.data.active_alertmanagers,
     })
+}
+
+/// Why it cannot load the rules, if its age is known.
+async fn too_old(server: &Server) -> Option<String> {
+    let build: BuildInfo = server.get(BUILD_INFO).await.ok()?;
+    if build.lacks_version() { too_old_by(&server.page(FORMAT_QUERY).await.err()?) } else { build.too_old() }
 }
 
 /// Whether its last reload worked. If that was just now, waits for its effect.

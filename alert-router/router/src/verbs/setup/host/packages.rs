@@ -4,11 +4,12 @@ use std::path::Path;
 
 use anyhow::{Result, bail};
 
-use super::daemon::{ALERTMANAGER, BY_HAND, PROMETHEUS};
+use super::daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
 use super::{listen, network};
 use crate::config::{Access, Config};
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
+use crate::verbs::prometheus_version::{BUILD_INFO, BuildInfo, FORMAT_QUERY, too_old, too_old_by};
 use crate::verbs::setup::service;
 use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl};
 
@@ -26,7 +27,7 @@ impl Missing {
     /// `offers_all`: node_exporter too, which is not needed.
     ///
     /// # Errors
-    /// One of the servers is not a service of this machine, but there is one.
+    /// One of the servers is not a service of this machine, but there is one. Prometheus is too old, or would be.
     pub(super) fn find(config: &Config, offers_all: bool) -> Result<Missing> {
         let mut missing = Missing::default();
         for (program, named) in
@@ -56,6 +57,7 @@ impl Missing {
                 missing.packages.join(" and ")
             );
         }
+        refuse(if missing.has_prometheus() { old_package() } else { old_service(config) })?;
         missing.stopped.extend(Unit::find(&[service::UNIT]).filter(|unit| unit.is_disabled()).map(|unit| unit.name));
         if offers_all && has_apt && Unit::find(NODE_EXPORTER_UNITS).is_none() && !answers(9100, "/") {
             missing.packages.push(NODE_EXPORTER);
@@ -89,9 +91,11 @@ impl Missing {
         }
         if !self.packages.is_empty() {
             print(&format!("Installing {}. This takes a minute or two.\n", self.packages.join(", ")));
-            self.packages.iter().try_for_each(|package| listen::before_install(package))?;
             // A third party's source that is out of order does not matter.
             let _ = run(600, &["apt-get", "update"]);
+            // A new machine has had no package lists until now.
+            refuse(self.has_prometheus().then(old_package).flatten())?;
+            self.packages.iter().try_for_each(|package| listen::before_install(package))?;
             // What they recommend includes ipmitool, whose service fails on a machine without IPMI.
             let options =
                 ["-o", "DPkg::Lock::Timeout=300", "-o", "DPkg::Options::=--force-confold", "--no-install-recommends"];
@@ -103,6 +107,30 @@ impl Missing {
         systemctl(&["enable", "--now"].into_iter().chain(units).collect::<Vec<_>>())?;
         Ok(&self.packages)
     }
+}
+
+fn refuse(too_old: Option<String>) -> Result<()> {
+    too_old.map_or(Ok(()), |why| bail!("nothing was changed. {why}"))
+}
+
+/// Why the Prometheus that apt would install is too old.
+fn old_package() -> Option<String> {
+    let text = run(60, &["apt-cache", "show", "--no-all-versions", PROMETHEUS.package]).ok()?;
+    let why = too_old(text.lines().find_map(|line| line.strip_prefix("Version: "))?)?;
+    Some(format!("This system's package of {why}"))
+}
+
+/// Why the installed Prometheus is too old. If it does not run, its program is asked.
+fn old_service(config: &Config) -> Option<String> {
+    let daemon = Daemon::find(&PROMETHEUS, config);
+    if daemon.unit.pid.is_some() {
+        let build: BuildInfo = daemon.json(BUILD_INFO).ok()?;
+        return if build.lacks_version() { too_old_by(&daemon.get(FORMAT_QUERY).err()?) } else { build.too_old() };
+    }
+    let start = daemon.unit.property("ExecStart")?;
+    let program =
+        start.split(' ').find_map(|word| word.strip_prefix("path=")).filter(|path| path.ends_with("/prometheus"))?;
+    too_old(run(20, &[program, "--version"]).ok()?.strip_prefix("prometheus, version ")?)
 }
 
 fn answers(port: u16, path: &str) -> bool {

@@ -1,0 +1,70 @@
+//! Whether a Prometheus can load the rules.
+
+use serde::Deserialize;
+
+/// 2.38 is the first release with the template function `toTime`. An older one refuses a rule file that uses it.
+const OLDEST_MINOR: u32 = 38;
+/// A path of the API that came with the same release.
+pub(super) const FORMAT_QUERY: &str = "/api/v1/format_query?query=up";
+/// Where a running Prometheus says its version.
+pub(super) const BUILD_INFO: &str = "/api/v1/status/buildinfo";
+
+/// The answer at [`BUILD_INFO`].
+#[derive(Deserialize)]
+pub(super) struct BuildInfo {
+    data: Build,
+}
+
+#[derive(Deserialize)]
+struct Build {
+    version: String,
+    /// Empty for other servers with this API, which give the version that they imitate.
+    #[serde(default, rename = "goVersion")]
+    go_version: String,
+}
+
+impl BuildInfo {
+    /// Whether it was built without a version, so that only [`FORMAT_QUERY`] tells its age.
+    pub(super) fn lacks_version(&self) -> bool {
+        self.data.version.is_empty() && !self.data.go_version.is_empty()
+    }
+
+    /// See [`too_old`].
+    pub(super) fn too_old(&self) -> Option<String> {
+        too_old(&self.data.version).filter(|_| !self.data.go_version.is_empty())
+    }
+}
+
+/// What to tell a person about a version such as `2.31.2+ds1-1ubuntu1`; `None` if it is new enough, or is not one of Prometheus 2.
+pub(super) fn too_old(version: &str) -> Option<String> {
+    let minor: u32 = version.strip_prefix("2.")?.split('.').next()?.parse().ok()?;
+    (minor < OLDEST_MINOR).then(|| advice(&format!("Prometheus 2.{minor}")))
+}
+
+/// The same by the error of a request for [`FORMAT_QUERY`].
+pub(super) fn too_old_by(error: &anyhow::Error) -> Option<String> {
+    let is_unknown_path = ["status 404", "status 405"].iter().any(|status| error.to_string().contains(status));
+    is_unknown_path.then(|| advice("This Prometheus"))
+}
+
+fn advice(which: &str) -> String {
+    format!(
+        "{which} is too old: the alert rules need 2.{OLDEST_MINOR} or newer, and are tested with 2.42 and newer. Debian 12 and \
+         Ubuntu 24.04 have such a version. On an older system, install Prometheus from https://prometheus.io/download/"
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_known_old_version_is_refused() {
+        for old in ["2.31.2+ds1-1ubuntu1", "2.37.9", "2.7.1"] {
+            assert!(too_old(old).is_some_and(|text| text.contains("need 2.38")), "{old}");
+        }
+        for other in ["2.38.0", "2.42.0+ds", "3.0.0-rc.1", "0.37.2", "", "(none)"] {
+            assert_eq!(too_old(other), None);
+        }
+    }
+}
