@@ -1,5 +1,7 @@
 //! The engine: one value that changes only through [`Engine::apply`].
 
+use std::collections::BTreeMap;
+
 use crate::apply;
 use crate::apply::format_1::Format1Event;
 use crate::chain::ChainBreak;
@@ -286,6 +288,12 @@ impl Engine {
             summary: alert.annotations.get("summary").map(str::to_owned),
         };
         groups.flat_map(|group| group.firing().map(move |alert| (group, alert))).map(reported).collect()
+    }
+
+    /// The fingerprints under which alerts of Alertmanager's API are known here, by those that they have there. The two differ once
+    /// the pod of the exporter has moved. Each alert comes with whether it is muted, so that no webhook tells of its move.
+    pub fn first_fingerprints(&self, listed: &[(Alert, bool)]) -> BTreeMap<String, String> {
+        self.state.first_fingerprints(listed)
     }
 
     /// Whether a webhook of a sender about this alert would be ignored, because the alert has ended here.

@@ -113,6 +113,7 @@ pub use apply::format_1::Format1Event;
 pub use chain::{ChainBreak, is_our_watchdog};
 pub use commands::Commands;
 pub use decision::{Decision, DecisionKind};
+pub use describe::Identity;
 pub use engine::{Engine, ReportedAlert, ReportedGroup, SenderStatus, Snapshot, TargetStatus};
 pub use event::{Event, Outcome, Suppression};
 pub use learned::Learned;

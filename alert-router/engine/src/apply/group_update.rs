@@ -149,7 +149,7 @@ impl GroupUpdate<'_, '_> {
         let missing = (webhook.truncated_alerts, dropped as u64);
         let counts_changed = (group.truncated_alerts, group.dropped_alerts) != missing;
         (group.truncated_alerts, group.dropped_alerts) = missing;
-        merge::mark_absent(group, &merge::keys(&webhook.alerts), webhook.truncated_alerts == 0);
+        merge::mark_absent(group, webhook);
         // Alertmanager sends no alert that is silenced.
         let is_sent = !self.received.is_inferred && webhook.alerts.iter().any(|alert| alert.status == Status::Firing);
         let is_sent_again = is_sent && group.suppression.take().is_some();

@@ -12,7 +12,7 @@ use crate::state::history::HistoryByAlert;
 use crate::state::tracked_alert::alert_key;
 use crate::state::{Group, TrackedAlert};
 use crate::time::Timestamp;
-use crate::webhook::{Alert, Status};
+use crate::webhook::{Alert, Status, Webhook};
 
 /// The merge of one webhook. [`Merge::finish`] must be called at its end.
 pub(super) struct Merge {
@@ -206,10 +206,14 @@ pub(super) fn effect(
 }
 
 /// Marks the firing alerts that a webhook does not contain. They may be silenced or inhibited, so they have not ended. If the
-/// webhook is not `complete`, nothing is known about them.
-pub(super) fn mark_absent(group: &mut Group, webhook_alerts: &[AlertKey], complete: bool) {
-    let present: BTreeSet<&str> = webhook_alerts.iter().map(|key| key.fingerprint.as_str()).collect();
+/// webhook is truncated, nothing is known about them. After a move, the alerts of a group may be in several groups of the sender.
+pub(super) fn mark_absent(group: &mut Group, webhook: &Webhook) {
+    let present: BTreeSet<&str> = webhook.alerts.iter().map(|alert| alert.fingerprint.as_str()).collect();
+    let has_moved = group.alerts.iter().any(|alert| alert.copies().is_some());
     for alert in group.alerts.iter_mut().filter(|alert| alert.firing && !alert.is_lost()) {
+        let is_elsewhere =
+            has_moved && webhook.group_labels.iter().any(|(name, value)| alert.labels.get(name) != Some(value));
+        let complete = webhook.truncated_alerts == 0 && !is_elsewhere;
         let is_present = present.contains(alert.key.fingerprint.as_str());
         alert.absent = !is_present && (complete || alert.absent);
     }

@@ -5,7 +5,7 @@
 //! decides which alerts another one explains, `own_alerts` makes the router's own alerts, `silence` those about a broken chain, `reminder`
 //! decides about reminders, and `table` keeps the index of the groups. `evidence` reads a webhook for what it proves, `unknown` decides
 //! about alerts without fresh data, and `doubt` records both. `lost` decides about those that Alertmanager no longer has, with the
-//! answers that `scrape` stores.
+//! answers that `scrape` stores. `moved` follows an alert whose exporter has a new pod.
 
 mod acknowledge;
 mod changes;
@@ -19,6 +19,7 @@ mod inhibit;
 mod lost;
 mod maintenance;
 mod merge;
+mod moved;
 mod outcome;
 mod own_alerts;
 mod partner;

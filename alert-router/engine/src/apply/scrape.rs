@@ -8,14 +8,16 @@ use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::scrape::{Scrape, ScrapeQuestion};
 use crate::state::{State, TrackedAlert};
 
-/// The labels by which a scrape target is found.
-const TARGET_LABELS: [&str; 3] = ["job", "instance", "node"];
+/// The labels by which a scrape target is found. `namespace` alone leads to kube-state-metrics.
+const TARGET_LABELS: [&str; 4] = ["job", "instance", "node", "namespace"];
 
 impl TrackedAlert {
     /// Whether only the state of its scrape target tells a recovery from missing data.
     pub(super) fn depends_on_scrape(&self) -> bool {
         let has_label = |name: &str| self.labels.get(name).is_some_and(|value| !value.is_empty());
-        self.evidence_id().is_none() && TARGET_LABELS.into_iter().any(has_label) && !has_label("gjallarhorn_test")
+        let is_of_kubernetes = self.labels.get("alertname").is_some_and(|name| name.starts_with("Kube"));
+        let has_target = is_of_kubernetes || TARGET_LABELS.into_iter().any(has_label);
+        self.evidence_id().is_none() && has_target && !has_label("gjallarhorn_test")
     }
 }
 
@@ -58,9 +60,15 @@ impl State {
 }
 
 impl ScrapeQuestion {
-    /// The answer as it is stored; `None` if it changes nothing. A target that Prometheus has forgotten is still gone.
+    /// The answer as it is stored; `None` if it changes nothing.
     pub(crate) fn change(&self, answer: Scrape) -> Option<(AlertRef, Scrape)> {
-        let answer = if answer == Scrape::NoTarget && self.was_away { Scrape::Gone } else { answer };
+        let answer = match answer {
+            // A target that Prometheus has forgotten is still gone.
+            Scrape::NoTarget if self.was_away => Scrape::Gone,
+            // Its `for` has passed, and its webhook is on the way. There is data all the time.
+            Scrape::Unsettled if self.last == Some(Scrape::Pending) => Scrape::Pending,
+            _ => answer,
+        };
         (self.last != Some(answer)).then(|| (self.alert.clone(), answer))
     }
 }

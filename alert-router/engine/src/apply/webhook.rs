@@ -46,7 +46,7 @@ impl State {
         alerts.retain(|alert| !is_named(alert, INFO_INHIBITOR));
         let has_dropped = self.drop_by_routes(context, received, &mut alerts);
         if !alerts.is_empty() {
-            self.receive_alerts(context, received, &alerts);
+            self.receive_moving(context, received, &alerts);
         } else if watchdogs.is_empty() && !has_dropped {
             context.log.record(DecisionKind::Ignored, "the webhook contains no alert for a person");
         }
@@ -87,25 +87,36 @@ impl State {
         alerts: &[&Alert],
     ) {
         let id = self.find_group(context, received, alerts);
+        self.receive_into(context, received, alerts, &id);
+    }
+
+    /// Processes alerts that belong to this group.
+    pub(super) fn receive_into(
+        &mut self,
+        context: &mut Context<'_>,
+        received: &ReceivedWebhook<'_>,
+        alerts: &[&Alert],
+        id: &GroupId,
+    ) {
         let first_event_at = self.first_event_at.unwrap_or(context.at);
-        let readings = if self.knows_unknown { self.read(context, received.source, alerts, &id) } else { Vec::new() };
+        let readings = if self.knows_unknown { self.read(context, received.source, alerts, id) } else { Vec::new() };
         if self.knows_unknown && readings.is_empty() {
-            let decision = context.log.record(DecisionKind::Ignored, "the alert has ended here already").group(&id);
+            let decision = context.log.record(DecisionKind::Ignored, "the alert has ended here already").group(id);
             return decision.alerts(merge::keys(alerts.iter().copied()));
         }
         let merged: Vec<&Alert> = readings.iter().map(|reading| reading.merged.as_ref()).collect();
         let alerts = if self.knows_unknown { &merged } else { alerts };
-        if !self.groups.contains_key(&id) {
+        if !self.groups.contains_key(id) {
             let ended_before_start =
                 |alert: &&Alert| alert.status == Status::Resolved && alert.starts_at < first_event_at;
             if alerts.iter().all(ended_before_start) && received.webhook.truncated_alerts == 0 {
                 let (kind, reason) = Change::BeforeStart.decision();
-                let decision = context.log.record(kind, reason).group(&id);
+                let decision = context.log.record(kind, reason).group(id);
                 return decision.alerts(merge::keys(alerts.iter().copied()));
             }
             self.make_room(context.policy);
         }
-        self.update_alerts(context, received, alerts, &readings, &id);
+        self.update_alerts(context, received, alerts, &readings, id);
     }
 
     /// Reads what the alerts of a webhook prove. Those that are known to be over are left out.
@@ -176,7 +187,12 @@ impl State {
 
     /// The id of the webhook's group. If the sender's routes were edited, a known group has a new group key, which is then stored
     /// as an alias.
-    fn find_group(&mut self, context: &mut Context<'_>, received: &ReceivedWebhook<'_>, alerts: &[&Alert]) -> GroupId {
+    pub(super) fn find_group(
+        &mut self,
+        context: &mut Context<'_>,
+        received: &ReceivedWebhook<'_>,
+        alerts: &[&Alert],
+    ) -> GroupId {
         let id = group_id(received.source, received.webhook);
         let Some(known) = self.known_group(received.source, received.webhook, alerts) else { return id };
         if id != known && !self.aliases.contains_key(&id) {

@@ -1,7 +1,7 @@
 //! Finds the object that an alert is about in its labels: the pod, volume, disk or address that a person would name. It is never
 //! the address of the exporter that reported it.
 
-use super::reporter::{Reporter, is_of_reporter};
+use super::reporter::{Reporter, is_of_reporter, namespace_of_prometheus};
 use super::thing::deployment_of;
 use crate::state::PackedLabels;
 use crate::text::{clean, cut};
@@ -184,7 +184,13 @@ fn find_object(labels: &PackedLabels) -> Option<(&'static Kind, String)> {
         .or_else(|| by_label(kind_of_name(labels)))
         .or_else(|| HOST_PARTS.iter().find_map(by_label))
         .or_else(|| pod_if(Reporter::of(labels) == Reporter::Itself))
-        .or_else(|| by_label(&NAMESPACE).filter(|_| node(labels).is_none()))
+        .or_else(|| by_label(&NAMESPACE).filter(|_| node(labels).is_none() && !runs_beside_prometheus(labels)))
+}
+
+/// Whether the namespace is that of an exporter and of Prometheus, and so does not hint at what the exporter watches.
+fn runs_beside_prometheus(labels: &PackedLabels) -> bool {
+    let is_exporter = Reporter::of(labels) == Reporter::Exporter && labels.get("pod").is_some();
+    is_exporter && namespace_of_prometheus(labels) == value(labels, "namespace").as_deref()
 }
 
 /// The host of the affected object. If only the exporter's pod is known, its Deployment, or else that pod.
@@ -278,6 +284,11 @@ mod tests {
                 &[("job", "node-exporter"), exporter, ("instance", "192.168.1.2:9100")],
                 "192.168.1.2",
                 Some("192.168.1.2"),
+            ),
+            (
+                &[("job", "pg-exporter"), ("pod", "pg-6d9f7c5b8-x2x4k"), ("namespace", "a"), ("prometheus", "a/k")],
+                "a/pg",
+                Some("a/pg"),
             ),
             (&[("job", "node"), ("instance", "192.168.1.2:9100"), ("nodename", "odin")], "odin", Some("odin")),
             (

@@ -10,6 +10,7 @@ mod affected_object;
 pub(crate) mod causes;
 mod combined;
 mod ending;
+mod identity;
 pub(crate) mod nodes;
 mod reporter;
 mod summary;
@@ -22,10 +23,13 @@ use std::collections::BTreeSet;
 
 pub(crate) use affected_object::{host, is_informative};
 pub(crate) use combined::distinct_lines;
+pub use identity::Identity;
+pub(crate) use identity::may_change;
+pub(crate) use reporter::namespace_of_prometheus;
 pub(crate) use summary::{
     action, description, full_text, resolved_text, short_text, split_place, summary_has_place, without_advice,
 };
-pub(crate) use thing::thing_id;
+pub(crate) use thing::{deployment_of, thing_id};
 use third_party::ThirdParty;
 
 use crate::names::hash_number;

@@ -54,6 +54,11 @@ impl Reporter {
     }
 }
 
+/// The operator gives each alert the label `prometheus="NAMESPACE/NAME"`.
+pub(crate) fn namespace_of_prometheus(labels: &PackedLabels) -> Option<&str> {
+    Some(labels.get("prometheus")?.split_once('/')?.0)
+}
+
 /// Whether a label is certain to say nothing about the thing that has failed.
 pub(crate) fn is_of_reporter(labels: &PackedLabels, name: &str) -> bool {
     match Reporter::of(labels) {

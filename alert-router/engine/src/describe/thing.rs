@@ -35,7 +35,7 @@ pub(super) fn owner_of_pod(name: &str) -> &str {
 }
 
 /// `wiki` for `wiki-6d9f7c5b8-x2x4k`; `None` for a pod that is not of a Deployment.
-pub(super) fn deployment_of(pod: &str) -> Option<&str> {
+pub(crate) fn deployment_of(pod: &str) -> Option<&str> {
     let (before, last) = pod.rsplit_once('-').filter(|(_, last)| is_generated(last))?;
     // A name that is too long is cut before its last five characters.
     if pod.len() == MAX_GENERATED && last.len() > 5 {

@@ -5,7 +5,8 @@ use std::time::Duration;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use url::Url;
 
-use crate::describe;
+use super::cluster_name::is_inside_cluster;
+use crate::describe::{self, Identity};
 use crate::names::GroupId;
 use crate::policy::{Action, ActionLinks, Policy};
 use crate::state::{Group, TrackedAlert};
@@ -50,7 +51,7 @@ pub(super) fn for_alert(
     // The page has the runbooks of this project with the values of the alert in their commands.
     let on_page = page.as_ref().filter(|_| own_runbook(alert).is_some());
     let runbook = on_page.and_then(|page| link("Runbook", &format!("{}#runbook", page.url))).or(runbook(alert, policy));
-    let others = to_other_programs(alert).chain(link("Silence", &silence));
+    let others = to_other_programs(alert).chain(sent_link("Silence", &silence, alert));
     page.into_iter().chain(runbook).chain(actions).chain(others).collect()
 }
 
@@ -58,8 +59,9 @@ pub(super) fn for_alert(
 pub(super) fn to_other_programs(alert: &TrackedAlert) -> impl Iterator<Item = Link> {
     let dashboard = annotated(alert, ["dashboard_url", "dashboard"]).unwrap_or(&alert.dashboard_url);
     // The Prometheus that `setup` installs has this address, which no phone reaches.
-    let graph = link("Graph", &alert.generator_url).filter(|link| !link.url.starts_with("http://127.0.0.1:"));
-    graph.into_iter().chain(link("Dashboard", dashboard))
+    let graph =
+        sent_link("Graph", &alert.generator_url, alert).filter(|link| !link.url.starts_with("http://127.0.0.1:"));
+    graph.into_iter().chain(sent_link("Dashboard", dashboard, alert))
 }
 
 /// How long a link to an action is valid after its message was sent or edited.
@@ -87,7 +89,7 @@ fn runbook(alert: &TrackedAlert, policy: &Policy) -> Option<Link> {
 /// The URL of the runbook of an alert. If the policy has no URL for the runbooks of this project, it is a path on the router.
 pub(super) fn runbook_url(alert: &TrackedAlert, policy: &Policy) -> Option<String> {
     let Some(file) = own_runbook(alert) else {
-        return link("Runbook", annotated(alert, ["runbook_url", "runbook"])?).map(|link| link.url);
+        return sent_link("Runbook", annotated(alert, ["runbook_url", "runbook"])?, alert).map(|link| link.url);
     };
     let name = file.trim_end_matches(".md");
     name.bytes().all(|byte| byte.is_ascii_alphanumeric()).then(|| match &policy.runbooks_url {
@@ -105,6 +107,13 @@ fn own_runbook(alert: &TrackedAlert) -> Option<&str> {
 
 fn annotated<'a>(alert: &'a TrackedAlert, names: [&str; 2]) -> Option<&'a str> {
     names.iter().find_map(|name| alert.annotations.get(name))
+}
+
+/// A link to a URL that came with an alert; `None` also if only pods can open it.
+fn sent_link(label: &'static str, url: &str, alert: &TrackedAlert) -> Option<Link> {
+    let link = link(label, url)?;
+    let parsed = Url::parse(&link.url).ok()?;
+    (!is_inside_cluster(parsed.host_str()?, parsed.port().is_some(), &alert.labels)).then_some(link)
 }
 
 /// A link; `None` if the URL is missing, too long or not safe.
@@ -130,7 +139,20 @@ fn silence_url(group: &Group, alert: &TrackedAlert) -> String {
     let label = |name: &str| alert.labels.get(name).map(|value| (name.to_owned(), value.to_owned()));
     let alert_labels: Labels = ["alertname", "node", "instance"].into_iter().filter_map(label).collect();
     let labels = if group.labels.is_empty() { &alert_labels } else { &group.labels };
-    let matchers: Vec<String> = labels.iter().map(|(name, value)| format!("{name}={value:?}")).collect();
+    let mut identity = Identity { labels: labels.clone(), pods: None };
+    // With a label of the exporter's pod the silence would end when that moves. What the alerts share takes its place.
+    if let Some(lasting) = Identity::if_movable(&alert.labels)
+        && labels.keys().any(|name| !lasting.labels.contains_key(name))
+    {
+        identity = lasting;
+        identity.labels.retain(|name, value| group.firing().all(|other| other.labels.get(name) == Some(value)));
+        // The URL of a button has no room for all.
+        identity
+            .labels
+            .retain(|name, _| !["container", "endpoint", "prometheus", "metrics_path"].contains(&name.as_str()));
+    }
+    let matchers: Vec<String> =
+        identity.matchers().map(|(name, operator, value)| format!("{name}{operator}{value:?}")).collect();
     let filter = format!("{{{}}}", matchers.join(","));
     let filter = utf8_percent_encode(&filter, RESERVED);
     format!("{}/#/silences/new?filter={filter}", group.external_url.trim_end_matches('/'))

@@ -6,6 +6,7 @@
 //! `escape` escapes text for Discord, and the template `mail.html` for a mail.
 
 mod chat;
+mod cluster_name;
 mod consequences;
 mod content;
 pub(crate) mod details;

@@ -27,6 +27,9 @@ pub(crate) struct Certainty {
     pub(crate) reported_by: Vec<Timestamp>,
     /// The start that the sender gives it now, if it began anew there and the firing went on here.
     pub(crate) restarted_at: Option<Timestamp>,
+    /// A hash of each set of labels under which it fires now, once a second pod has reported it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) copies: Option<Vec<u64>>,
     pub(crate) doubt: Option<Doubt>,
     /// When Alertmanager dropped it, if it is lost.
     pub(crate) dropped_at: Option<Timestamp>,

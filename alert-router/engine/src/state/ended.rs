@@ -34,17 +34,28 @@ impl EndedAlerts {
         self.0.is_empty()
     }
 
-    /// Remembers an end. If there are too many, the oldest is forgotten, and last one that a person made.
+    /// Remembers an end.
     pub(crate) fn record(&mut self, alert: &TrackedAlert) {
+        let by_person = alert.certainty.as_ref().is_some_and(|certainty| certainty.by_person);
+        let ended = Ended { starts_at: alert.senders_start(), evaluated: alert.newest_evidence(), by_person };
+        self.insert(&alert.key.fingerprint, ended);
+    }
+
+    /// Remembers an alert that is tracked under another fingerprint, so that a late webhook about its end is no news.
+    pub(crate) fn record_copy(&mut self, copy: &Alert) {
+        let ended = Ended { starts_at: copy.starts_at, evaluated: Timestamp::default(), by_person: false };
+        self.insert(&copy.fingerprint, ended);
+    }
+
+    /// If there are too many, the oldest is forgotten, and last one that a person made.
+    fn insert(&mut self, fingerprint: &str, ended: Ended) {
         if self.0.len() >= MAX_ENDED {
             let oldest = self.0.iter().min_by_key(|(_, ended)| (ended.by_person, ended.evaluated.max(ended.starts_at)));
             if let Some(fingerprint) = oldest.map(|(fingerprint, _)| fingerprint.clone()) {
                 self.0.remove(&fingerprint);
             }
         }
-        let by_person = alert.certainty.as_ref().is_some_and(|certainty| certainty.by_person);
-        let ended = Ended { starts_at: alert.senders_start(), evaluated: alert.newest_evidence(), by_person };
-        self.0.insert(alert.key.fingerprint.clone(), ended);
+        self.0.insert(fingerprint.to_owned(), ended);
     }
 
     /// The alert fires again.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Group, OWN_SOURCE};
+use crate::describe::may_change;
 use crate::names::{GroupId, TargetName, hash_number};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
@@ -22,6 +23,8 @@ pub(crate) struct Index {
     pub(crate) reviews: BTreeSet<(Timestamp, GroupId)>,
     /// All groups, by a hash of source, receiver and labels.
     pub(crate) by_labels: BTreeSet<(u64, GroupId)>,
+    /// Open groups, by the same hash without the labels that change when a pod moves.
+    by_lasting_labels: BTreeSet<(u64, GroupId)>,
     /// Groups of the router's own alerts. They do not count towards the limit of groups.
     pub(crate) own_alerts: BTreeSet<GroupId>,
 }
@@ -69,6 +72,9 @@ impl Index {
             self.unsent.entry(target.clone()).or_default().add(id, *ready_at);
         }
         self.by_labels.insert((labels_hash(&group.source, &group.receiver, &group.labels), id.clone()));
+        if group.open {
+            self.by_lasting_labels.insert((lasting_hash(&group.source, &group.receiver, &group.labels), id.clone()));
+        }
         match (group.open, all_sent) {
             // The router's own alerts are not repeated, so they cannot become stale.
             (true, _) if group.source == OWN_SOURCE => false,
@@ -96,6 +102,7 @@ impl Index {
             self.reviews.remove(&(at, id.clone()));
         }
         self.by_labels.remove(&(labels_hash(&group.source, &group.receiver, &group.labels), id.clone()));
+        self.by_lasting_labels.remove(&(lasting_hash(&group.source, &group.receiver, &group.labels), id.clone()));
         self.firing.remove(&(group.last_webhook_at, id.clone()));
         self.closed_unsent.remove(&(closed_at(group), id.clone()));
         self.finished.remove(&(group.changed_at, id.clone()));
@@ -103,10 +110,17 @@ impl Index {
 
     /// The groups of a sender with this receiver and these labels.
     pub(crate) fn with_labels(&self, source: &str, receiver: &str, labels: &Labels) -> impl Iterator<Item = &GroupId> {
-        let hash = labels_hash(source, receiver, labels);
-        let first = (hash, GroupId(String::new()));
-        self.by_labels.range(first..).take_while(move |(found, _)| *found == hash).map(|(_, id)| id)
+        with_hash(&self.by_labels, labels_hash(source, receiver, labels))
     }
+
+    /// The open groups whose labels differ from these at most in those that change when a pod moves.
+    pub(crate) fn similar(&self, source: &str, receiver: &str, labels: &Labels) -> impl Iterator<Item = &GroupId> {
+        with_hash(&self.by_lasting_labels, lasting_hash(source, receiver, labels))
+    }
+}
+
+fn with_hash(groups: &BTreeSet<(u64, GroupId)>, hash: u64) -> impl Iterator<Item = &GroupId> {
+    groups.range((hash, GroupId(String::new()))..).take_while(move |(found, _)| *found == hash).map(|(_, id)| id)
 }
 
 fn closed_at(group: &Group) -> Timestamp {
@@ -116,4 +130,9 @@ fn closed_at(group: &Group) -> Timestamp {
 fn labels_hash(source: &str, receiver: &str, labels: &Labels) -> u64 {
     let pairs = labels.iter().flat_map(|(name, value)| [name.as_str(), value.as_str()]);
     hash_number([source, receiver].into_iter().chain(pairs))
+}
+
+fn lasting_hash(source: &str, receiver: &str, labels: &Labels) -> u64 {
+    let lasting = labels.iter().filter(|(name, _)| !may_change(name));
+    hash_number([source, receiver].into_iter().chain(lasting.flat_map(|(name, value)| [name.as_str(), value.as_str()])))
 }

@@ -63,7 +63,8 @@ pub(crate) struct State {
     /// Alerts can be unknown. Not so while the events of a release that believed every end are replayed.
     #[serde(default)]
     pub(crate) knows_unknown: bool,
-    /// A warning that joins a group gets a message. Not so in the state and the events of a release that only edited for it.
+    /// A warning that joins a group gets a message, and an alert outlasts its exporter's pod. Not so in the state and the events of
+    /// an earlier release.
     #[serde(default)]
     pub(crate) names_warnings: bool,
     /// The end of an alert without evidence waits until Prometheus has said whether its scrape target is up.

@@ -266,6 +266,12 @@ fn end(text: &str) -> u32 {
     u32::try_from(text.len()).unwrap_or(u32::MAX)
 }
 
+impl From<&Labels> for PackedLabels {
+    fn from(labels: &Labels) -> Self {
+        Self::new(pairs(labels))
+    }
+}
+
 impl Serialize for PackedLabels {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.iter())

@@ -14,6 +14,7 @@ mod late;
 mod limits;
 mod maintenance;
 mod model;
+mod moved;
 mod named;
 mod outage;
 mod own;

@@ -80,6 +80,11 @@ fn sets() -> Vec<Set> {
     yaml_serde::from_str::<Sets>(include_str!("../public-alerts.yaml")).unwrap().sets
 }
 
+/// The alerts of each case.
+pub(crate) fn all_groups() -> Vec<Vec<Alert>> {
+    sets().iter().flat_map(|set| &set.alerts).map(Case::alerts).collect()
+}
+
 fn shown(alerts: &[Alert]) -> Preview {
     preview(&hook("g", alerts), "am", START.after(Duration::from_secs(900))).unwrap()
 }

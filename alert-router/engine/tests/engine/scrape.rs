@@ -16,14 +16,14 @@ fn volume() -> Alert {
 
 impl House {
     /// The event takes the way through the journal.
-    fn store(&mut self, event: Option<Event>) -> &mut Self {
+    pub(crate) fn store(&mut self, event: Option<Event>) -> &mut Self {
         if let Some(event) = event {
             self.world.apply(&serde_json::from_str(&serde_json::to_string(&event).unwrap()).unwrap());
         }
         self.pass(10)
     }
 
-    fn ask_prometheus(&mut self, is_asked: bool) -> &mut Self {
+    pub(crate) fn ask_prometheus(&mut self, is_asked: bool) -> &mut Self {
         self.store(self.world.engine.ask_prometheus(is_asked))
     }
 

@@ -1,7 +1,9 @@
 //! Makes and ends the silences of a group in Alertmanager.
 
+use std::collections::BTreeSet;
+
 use anyhow::{Context as _, Result, ensure};
-use gjallarhorn_engine::{Labels, Suppression, Timestamp};
+use gjallarhorn_engine::{Identity, Labels, Suppression, Timestamp};
 
 use crate::api::alertmanager::Alertmanagers;
 
@@ -16,7 +18,11 @@ pub(super) async fn make(
 ) -> Result<()> {
     let alertmanagers = alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
     let known = alertmanagers.ask_any().await?;
-    alerts.retain(|labels| known.has(labels));
+    let mut known: BTreeSet<Identity> = known.alerts().map(|alert| Identity::of(&alert.labels)).collect();
+    // While its exporter moves, an alert is pending, and Alertmanager does not have it. The operator's Prometheus labels its alerts.
+    let of_operator = alerts.iter().filter(|labels| labels.get("prometheus").is_some_and(|name| name.contains('/')));
+    known.extend(of_operator.filter_map(|labels| Some(Identity::of(labels)).filter(|own| own.labels != *labels)));
+    alerts.retain(|labels| known.remove(&Identity::of(labels)));
     let count = alerts.len();
     ensure!(
         count > 0,
@@ -46,7 +52,8 @@ pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]
     }
     // If one of them does not answer, the next comparison finds such a silence.
     let known = alertmanagers.ask().await.unwrap_or_default();
-    let mut own = known.alerts().filter(|alert| alerts.contains(&alert.labels));
+    let alerts: BTreeSet<Identity> = alerts.iter().map(Identity::of).collect();
+    let mut own = known.alerts().filter(|alert| alerts.contains(&Identity::of(&alert.labels)));
     ensure!(
         !own.any(|alert| matches!(alert.suppression(&known.silences), Some(Suppression::Silenced(_)))),
         "A silence that somebody made in Alertmanager still holds. It may be about other alerts too, so end it there"

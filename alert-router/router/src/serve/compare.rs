@@ -30,11 +30,14 @@ const WATCHDOG_LATE: Duration = Duration::from_secs(3 * 60);
 pub fn start(alertmanagers: Alertmanagers, endpoint: Arc<WebhookEndpoint>, tasks: &mut JoinSet<()>) {
     tasks.spawn(async move {
         let (mut comparison, mut failed) = (Comparison::default(), false);
+        let mut has_widened = false;
         loop {
+            has_widened = has_widened || alertmanagers.widen_old_silences().await.is_ok();
             tokio::time::sleep(INTERVAL).await;
             match alertmanagers.ask().await {
-                Ok(answer) => {
+                Ok(mut answer) => {
                     failed = false;
+                    follow_moves(&endpoint.shared.engine(), &mut answer);
                     let now = endpoint.shared.clock.now();
                     let senders = senders(&endpoint.shared.engine(), &answer, now);
                     let differences = comparison.compare_all(Instant::now(), &senders, &answer);
@@ -50,6 +53,17 @@ pub fn start(alertmanagers: Alertmanagers, endpoint: Arc<WebhookEndpoint>, tasks
             }
         }
     });
+}
+
+/// Gives each alert whose exporter has moved the fingerprint under which the engine knows it.
+fn follow_moves(engine: &Engine, answer: &mut Answer) {
+    let listed: Vec<_> = answer.alerts().map(|alert| (alert.firing(), !alert.is_sent())).collect();
+    let first = engine.first_fingerprints(&listed);
+    for alert in answer.groups.iter_mut().flat_map(|group| &mut group.alerts) {
+        if let Some(fingerprint) = first.get(&alert.fingerprint) {
+            alert.fingerprint.clone_from(fingerprint);
+        }
+    }
 }
 
 /// What the engine knows of each sender. The default sender comes first, also if it has sent nothing.

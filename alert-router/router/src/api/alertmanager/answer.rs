@@ -125,11 +125,6 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// Whether Alertmanager has an alert with exactly these labels.
-    pub(crate) fn has(&self, labels: &BTreeMap<String, String>) -> bool {
-        self.alerts().any(|alert| alert.labels == *labels)
-    }
-
     pub(crate) fn alerts(&self) -> impl Iterator<Item = &Alert> {
         self.groups.iter().flat_map(|group| &group.alerts)
     }

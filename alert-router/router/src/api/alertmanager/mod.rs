@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use gjallarhorn_client::{Response, Settings};
-use gjallarhorn_engine::{Labels, Timestamp};
+use gjallarhorn_engine::{Identity, Labels, Timestamp};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -132,13 +132,32 @@ impl Alertmanagers {
     /// # Errors
     /// No Alertmanager answers.
     pub(crate) async fn own_silences(&self, alerts: &[Labels]) -> Result<BTreeMap<String, Timestamp>> {
-        let (mut all, mut failure) = (None::<BTreeMap<_, _>>, anyhow!("there is no Alertmanager"));
+        let alerts: Vec<Identity> = alerts.iter().map(Identity::of).collect();
+        let own = self.silences().await?.into_iter().filter(|silence| silence.is_own(&alerts));
+        Ok(own.map(|silence| (silence.id.clone(), silence.end())).collect())
+    }
+
+    /// A silence of an earlier release has the labels of the exporter's pod. Adds one with the same end that outlasts the pod.
+    ///
+    /// # Errors
+    /// No Alertmanager answers, or none accepts a silence.
+    pub(crate) async fn widen_old_silences(&self) -> Result<()> {
+        let all = self.silences().await?;
+        let old: BTreeMap<Labels, Timestamp> =
+            all.iter().filter_map(|one| Some((one.to_widen(&all)?, one.end()))).collect();
+        for (labels, until) in old {
+            let id = self.silence(&labels, until).await?;
+            tracing::info!(id, "added a silence that outlasts the pod of an exporter");
+        }
+        Ok(())
+    }
+
+    /// The silences of those Alertmanagers that answer.
+    async fn silences(&self) -> Result<Vec<silences::Listed>> {
+        let (mut all, mut failure) = (None::<Vec<_>>, anyhow!("there is no Alertmanager"));
         for server in &self.servers {
             match get::<Vec<silences::Listed>>(server, "/api/v2/silences").await {
-                Ok(listed) => {
-                    let own = listed.iter().filter(|silence| silence.is_own(alerts));
-                    all.get_or_insert_default().extend(own.map(|silence| (silence.id.clone(), silence.end())));
-                }
+                Ok(listed) => all.get_or_insert_default().extend(listed),
                 Err(error) => failure = error,
             }
         }
@@ -158,20 +177,21 @@ impl Alertmanagers {
         result
     }
 
-    /// Silences all alerts that have these labels until then, and returns the id of the silence. One Alertmanager is enough, because it tells the
-    /// others.
+    /// Silences all alerts that have these labels until then, whichever pod reports them, and returns the id of the silence. One
+    /// Alertmanager is enough, because it tells the others.
     ///
     /// # Errors
     /// None accepts the silence.
     #[expect(clippy::disallowed_methods, reason = "Alertmanager compares the time with its own clock")]
     pub async fn silence(&self, labels: &Labels, until: Timestamp) -> Result<String> {
-        let matcher = |(name, value)| json!({"name": name, "value": value, "isRegex": false, "isEqual": true});
+        let identity = Identity::of(labels);
+        let matcher = |(name, operator, value)| json!({"name": name, "value": value, "isRegex": operator == "=~", "isEqual": true});
         let silence = json!({
-            "matchers": labels.iter().map(matcher).collect::<Vec<Value>>(),
+            "matchers": identity.matchers().map(matcher).collect::<Vec<Value>>(),
             "startsAt": jiff::Timestamp::now().to_string(),
             "endsAt": jiff::Timestamp::from_millisecond(until.0)?.to_string(),
             "createdBy": silences::AUTHOR,
-            "comment": "made on the router's page",
+            "comment": if identity.labels == *labels { silences::EXACT } else { silences::LASTING },
         });
         let mut failure = None;
         for server in &self.servers {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use gjallarhorn_engine::{Labels, Scrape};
+use gjallarhorn_engine::{Identity, Labels, Scrape};
 
 use crate::api::prometheus::Series;
 
@@ -17,6 +17,8 @@ pub(super) struct Sight {
     targets: BTreeMap<Labels, Target>,
     /// Each with whether it is pending.
     alerts: Vec<(Labels, bool)>,
+    /// The same without the labels of the exporter's pod, for those that have some.
+    movable: Vec<(Identity, bool)>,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -44,19 +46,27 @@ impl Sight {
             let is_pending = labels.remove("alertstate").is_some_and(|state| state == "pending");
             (labels, is_pending)
         };
-        Self { targets, alerts: alerts.into_iter().map(read).map(with_state).collect() }
+        let alerts: Vec<(Labels, bool)> = alerts.into_iter().map(read).map(with_state).collect();
+        let movable =
+            alerts.iter().filter_map(|(labels, is_pending)| Some((if_movable(labels)?, *is_pending))).collect();
+        Self { targets, alerts, movable }
     }
 
     /// The answer about an alert. `was_away` says that its target was down or gone at an earlier question.
     pub(super) fn of(&self, alert: &Labels, was_away: bool) -> Scrape {
-        let targets = self.targets_of(alert);
+        let found = self.targets_of(alert);
+        let is_own = |labels: &Labels| labels.get("instance") == alert.get("instance");
+        let has_stayed = found.iter().all(|(labels, target)| is_own(labels) && target.is_steady);
+        let mut targets: Vec<Target> =
+            found.into_iter().map(|(labels, target)| self.successor(labels, target, alert).unwrap_or(target)).collect();
+        targets.extend(self.state_metrics_of(alert));
         let mut scraped: Vec<Target> = targets.iter().copied().filter(|target| target.is_up.is_some()).collect();
         // A target that has been down for hours cannot have had the alert.
         if !was_away && scraped.iter().any(|target| target.was_up) {
             scraped.retain(|target| target.was_up);
         }
         let is_pending = self.alerts.iter().find(|(series, _)| is_same_alert(series, alert)).map(|(_, state)| *state);
-        match is_pending {
+        match is_pending.or_else(|| self.is_pending_elsewhere(alert, has_stayed)) {
             Some(true) => Scrape::Pending,
             _ if targets.is_empty() => Scrape::NoTarget,
             _ if scraped.is_empty() => Scrape::Gone,
@@ -66,9 +76,48 @@ impl Sight {
         }
     }
 
+    /// Whether the alert is pending, or else firing, with the labels of another pod. If its own pod has stayed, one that fires is
+    /// that of another replica.
+    fn is_pending_elsewhere(&self, alert: &Labels, has_stayed: bool) -> Option<bool> {
+        let own = if_movable(alert)?;
+        let same = self
+            .movable
+            .iter()
+            .filter(|(other, _)| other.pods == own.pods && is_same_alert(&other.labels, &own.labels));
+        // A volume moves to another kubelet, and both stay.
+        let is_replica = has_stayed && alert.contains_key("pod");
+        same.map(|(_, is_pending)| *is_pending).filter(|is_pending| *is_pending || !is_replica).max()
+    }
+
+    /// The target that has taken the place of one that is away.
+    fn successor(&self, labels: &Labels, target: Target, alert: &Labels) -> Option<Target> {
+        let is_replaceable = match target.is_up {
+            Some(true) => false,
+            // The pod on a dead node stays a target.
+            Some(false) => !Identity::is_about_reporter(alert),
+            None => true,
+        };
+        let own = is_replaceable.then(|| reporter(labels))?;
+        self.best(|other| other.get("job") == labels.get("job") && reporter(other) == own)
+    }
+
+    /// A rule about Kubernetes that sums up has lost `job` and `instance`. Most such rules read kube-state-metrics.
+    fn state_metrics_of(&self, alert: &Labels) -> Option<Target> {
+        let is_of_kubernetes =
+            alert.contains_key("namespace") || alert.get("alertname").is_some_and(|name| name.starts_with("Kube"));
+        let is_summed = !alert.contains_key("job") && !alert.contains_key("instance");
+        (is_of_kubernetes && is_summed).then(|| self.best(Identity::is_of_state_metrics))?
+    }
+
+    /// The healthiest of some targets.
+    fn best(&self, is_wanted: impl Fn(&Labels) -> bool) -> Option<Target> {
+        let wanted = self.targets.iter().filter(|(labels, _)| is_wanted(labels));
+        wanted.map(|(_, target)| *target).max_by_key(|target| (target.is_up, target.is_steady))
+    }
+
     /// The targets that an alert may have its data from. `alert_relabel_configs` may have changed its instance: then its host is
     /// looked for, and else any target of its job may be the one. Of several, those count that share the most labels with it.
-    fn targets_of(&self, alert: &Labels) -> Vec<Target> {
+    fn targets_of(&self, alert: &Labels) -> Vec<(&Labels, Target)> {
         let (job, instance) = (alert.get("job"), alert.get("instance"));
         let place = instance.or_else(|| alert.get("node"));
         let closeness = |target: &Labels| match place {
@@ -78,12 +127,28 @@ impl Sight {
             _ => job.map(|_| 0),
         };
         let shared = |target: &Labels| target.iter().filter(|(name, value)| alert.get(*name) == Some(value)).count();
-        let ranked =
-            self.targets.iter().filter_map(|(labels, target)| Some(((closeness(labels)?, shared(labels)), *target)));
-        let ranked: Vec<((u8, usize), Target)> = ranked.collect();
+        let ranked = self
+            .targets
+            .iter()
+            .filter_map(|(labels, target)| Some(((closeness(labels)?, shared(labels)), (labels, *target))));
+        let ranked: Vec<((u8, usize), _)> = ranked.collect();
         let best = ranked.iter().map(|(rank, _)| *rank).max();
         ranked.into_iter().filter(|(rank, _)| Some(*rank) == best).map(|(_, target)| target).collect()
     }
+}
+
+/// The identity of an alert that has labels of its exporter's pod.
+fn if_movable(labels: &Labels) -> Option<Identity> {
+    Some(Identity::of(labels)).filter(|identity| identity.labels.len() < labels.len())
+}
+
+/// What a scrape target shares with the pod that replaces it.
+fn reporter(target: &Labels) -> Identity {
+    let mut identity = Identity::of(target);
+    if Identity::is_of_state_metrics(target) {
+        identity.labels.remove("node");
+    }
+    identity
 }
 
 /// The labels of a series without its name, and whether its value is 1.
@@ -176,6 +241,54 @@ mod tests {
             assert_eq!(sight(&targets, &[]).of(&labels(alert), false), answer, "{alert}");
         }
         assert_eq!(sight(&targets, &[]).of(&labels("job=ups"), true), Scrape::Down, "it may be the one that went down");
+    }
+
+    #[test]
+    fn the_pod_that_replaces_an_exporter_answers_for_it() {
+        for (job, old, new) in [
+            ("kube-state-metrics", "10.1.0.7:80 pod=kube-state-metrics-a", "10.1.0.8:80 pod=kube-state-metrics-b"),
+            ("node-exporter", "10.0.0.1:9100 pod=node-exporter-x2x4k", "10.0.0.1:9100 pod=node-exporter-q7wzn"),
+            ("pg-exporter", "10.1.0.7:80 pod=pg-6d9f7c5b8-x2x4k", "10.1.0.8:80 pod=pg-7f8b6c4d9-q7wzn"),
+        ] {
+            let [old, new] = [old, new].map(|pod| format!("job={job} instance={pod}"));
+            for (states, series, answer) in [
+                (["gone", "steady"], "thing=a alertstate=pending", Scrape::Pending),
+                (["gone", "steady"], "thing=a alertstate=firing", Scrape::Unsettled),
+                (["gone", "steady"], "thing=b alertstate=pending", Scrape::Healthy),
+                (["down", "steady"], "thing=b", Scrape::Healthy),
+                (["gone", "new"], "thing=b", Scrape::Unsettled),
+                (["gone", "down"], "thing=b", Scrape::Down),
+            ] {
+                let sight = sight(&[(&old, states[0]), (&new, states[1])], &[&format!("{new} {series}")]);
+                assert_eq!(
+                    sight.of(&labels(&format!("{old} thing=a site=home")), true),
+                    answer,
+                    "{job} {states:?} {series}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn another_host_or_replica_does_not_answer_for_one_that_is_down() {
+        for [own, other] in
+            [["node-exporter-x2x4k", "node-exporter-q7wzn"], ["dns-6d9f7c5b8-x2x4k", "dns-6d9f7c5b8-q7wzn"]]
+        {
+            let (own, other) =
+                (format!("job=a instance=10.0.0.1:1 pod={own}"), format!("job=a instance=10.0.0.2:1 pod={other}"));
+            assert_eq!(sight(&[(&own, "down"), (&other, "steady")], &[]).of(&labels(&own), false), Scrape::Down);
+        }
+    }
+
+    #[test]
+    fn a_summed_alert_about_kubernetes_waits_for_kube_state_metrics() {
+        for (state, answer) in [("gone", Scrape::Gone), ("new", Scrape::Unsettled), ("steady", Scrape::Healthy)] {
+            let sight = sight(
+                &[("job=kube-state-metrics instance=a", "gone"), ("job=kube-state-metrics instance=b", state)],
+                &[],
+            );
+            assert_eq!(sight.of(&labels("alertname=KubePodNotReady namespace=a pod=b"), false), answer);
+        }
     }
 
     #[test]
