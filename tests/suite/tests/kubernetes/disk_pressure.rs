@@ -15,7 +15,7 @@ pid=$(pidof kubelet)
 mapfile -d '' command <"/proc/$pid/cmdline"
 kill -KILL "$pid"
 while [ -e "/proc/$pid" ]; do sleep 0.1; done
-exec "${command[@]}" --eviction-hard='nodefs.available<1000Ti'
+exec "${command[@]}" --eviction-hard='nodefs.available<99.99%'
 "#;
 
 #[test]
