@@ -32,7 +32,7 @@ Kubernetes must not use kubectl.
 - [journalctl -u gjallarhorn-exporter -n, "sudo tail /var/log/containers/{{ $prefix }}* -n"]
 - ["run there: `systemctl status gjallarhorn", "run `systemctl status gjallarhorn"]
 - [systemctl status gjallarhorn-exporter, "{{ $kubectl }} get pods -o wide"]
-- [systemctl start gjallarhorn-exporter, "{{ $kubectl }} describe pods {{ $here }}"]
+- [systemctl start gjallarhorn-exporter, "{{ $kubectl }} get pods {{ $here }}"]
 - [systemctl restart gjallarhorn-exporter, "{{ $kubectl }} delete pod {{ $exporter }}"]
 {{- end }}
 
