@@ -32,6 +32,8 @@ const SNAPD_INTERVAL: Duration = Duration::from_secs(600);
 const SNAPD_RETRY: Duration = Duration::from_secs(30);
 /// snapd needs seconds on a Raspberry Pi that has just booted.
 const SNAPD_TIMEOUT: Duration = Duration::from_secs(5);
+/// A dqlite that has neither answered nor written for this long is not just busy.
+const HANGS_AFTER: Duration = Duration::from_secs(30);
 
 /// The polls that the configuration asks for.
 pub(crate) fn all(shared: &Arc<Shared>) -> Vec<Poll> {
@@ -206,11 +208,13 @@ struct RaftPoll {
     shared: Arc<Shared>,
     folder: Option<DataFolder>,
     damage: DamageSearch,
+    /// While dqlite does not answer: the last index of its log, and since when it has that.
+    stuck: Option<(Option<u64>, Timestamp)>,
 }
 
 impl RaftPoll {
     fn new(shared: &Arc<Shared>) -> RaftPoll {
-        RaftPoll { shared: Arc::clone(shared), folder: None, damage: DamageSearch::default() }
+        RaftPoll { shared: Arc::clone(shared), folder: None, damage: DamageSearch::default(), stuck: None }
     }
 
     fn round(&mut self, now: Timestamp) -> Result<(), Failure> {
@@ -237,19 +241,24 @@ impl RaftPoll {
         self.shared.update(now, |readings| readings.store = store.map(|value| Reading { taken: now, value }));
         self.shared.save_state();
         self.shared.on_demand.finished(RAFT_POLL, now, true);
-        self.look_for_damage(&path);
+        self.look_for_damage(&path, now);
         outcome
     }
 
-    /// Whole files are read only while dqlite does not run: they do not change then, and it does not need the disk.
-    fn look_for_damage(&mut self, folder: &Path) {
-        let answer = lock(&self.shared.readings).own_answer();
+    /// Whole files are read only while dqlite is down or hangs: they do not change then, and it does not need the disk.
+    fn look_for_damage(&mut self, folder: &Path, now: Timestamp) {
+        let readings = lock(&self.shared.readings);
+        let (answer, index) = (readings.own_answer(), readings.last_index_since(now));
+        drop(readings);
+        self.stuck.take_if(|(known, _)| *known != index);
+        let (_, since) = *self.stuck.get_or_insert((index, now));
         let found = match answer {
             Some(Err(PeerFailure::Refused)) => self.damage.go_on(folder),
-            // A dqlite that ends at each start has its port open for a moment.
+            // A snapshot that is cut short makes dqlite hang at its start, with its port open.
+            Some(Err(_)) if now.since(since) >= HANGS_AFTER => self.damage.go_on(folder),
             Some(Err(_)) => return,
             Some(Ok(())) | None => {
-                self.damage = DamageSearch::default();
+                (self.damage, self.stuck) = Default::default();
                 None
             }
         };

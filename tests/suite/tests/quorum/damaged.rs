@@ -55,6 +55,10 @@ fn files_are_called_damaged_if_dqlite_refuses_them() -> Result<()> {
         |exporter: &HostExporter| exporter.page().ok()?.value("quorum_member_down_cause", &["files_damaged"]);
     for (damage, is_fatal) in DAMAGES {
         shell(&format!("rm -f ./*; cp -a $0/. .{PRELUDE}{damage}"))?;
+        if is_fatal {
+            // As after a boot, the exporter does not see it before it has ended or hangs.
+            cluster.node(3)?.start()?;
+        }
         exporter.restart(&cluster)?;
         let node = cluster.node(3)?;
         if is_fatal {
@@ -62,9 +66,14 @@ fn files_are_called_damaged_if_dqlite_refuses_them() -> Result<()> {
             let (_, text) = exporter.command_to_service(&["explain", "quorum"])?;
             let line =
                 text.lines().find(|line| line.contains("the files of pi-3 are damaged (")).context(text.clone())?;
-            node.start()?;
-            until("dqlite to end", SEARCH, || node.has_died().then_some(())).context(damage)?;
             println!("{damage}\n  {line}\n  {}", node.log().trim());
+            if !node.has_died() {
+                never("an answer of dqlite", SEARCH, || is_up(&exporter)).context(damage)?;
+            }
+            if !node.has_died() {
+                println!("  dqlite hangs");
+                node.kill()?;
+            }
         } else {
             never(damage, SEARCH, || is_damaged(&exporter))?;
             node.start()?;
