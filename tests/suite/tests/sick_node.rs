@@ -77,6 +77,8 @@ fn of_two_reporters_the_first_keeps_its_message() -> Result<()> {
         let name = first.split(' ').next().unwrap_or_default();
         assert_eq!(rings(None, &[(first, 10..90), (second, 15..90)])?, [name]);
     }
+    // It waits for the better advice.
+    assert_eq!(rings(None, &[("KubeNodeDown instance=pi-3", 10..90), (ours, 12..90)])?, ["NodeNotReady"]);
     Ok(())
 }
 

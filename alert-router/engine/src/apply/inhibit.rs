@@ -19,9 +19,6 @@ const CRITICAL_WAIT: Duration = Duration::from_secs(3);
 const END_WAIT: Duration = Duration::from_secs(90);
 /// The same after the fault of a node or a cluster. Pods need minutes to start, and rules look back for up to ten.
 const CLUSTER_END_WAIT: Duration = Duration::from_secs(10 * 60);
-/// The alerts that can fire before the one about their node, and for how many minutes after their start they wait for it.
-const EARLY: [(&str, u64); 4] =
-    [("KubeAggregatedAPIDown", 7), ("KubeDaemonSetNotScheduled", 4), ("TargetDown", 4), ("KubeNodeDown", 3)];
 /// An alert that no webhook has mentioned for this long may have ended while it was silenced, which Alertmanager does not report. It
 /// repeats a firing alert every four hours.
 const MAX_SILENCE: Duration = Duration::from_secs(5 * 3600);
@@ -271,12 +268,12 @@ impl TrackedAlert {
 
     /// Until when a new alert waits for one that explains it.
     fn waits_until(&self, verdict: &Verdict, at: Timestamp) -> Timestamp {
-        match EARLY.iter().find(|(name, _)| self.labels.get("alertname") == Some(name)) {
-            _ if self.severity == Severity::Critical => at.after(CRITICAL_WAIT),
-            Some((_, minutes)) if verdict.may_follow_cluster => {
-                self.key.starts_at.min(at).after(Duration::from_secs(60 * minutes)).max(at.after(WAIT))
-            }
-            _ => at.after(WAIT),
+        if self.severity == Severity::Critical {
+            at.after(CRITICAL_WAIT)
+        } else if verdict.may_follow_cluster {
+            self.key.starts_at.min(at).after(describe::nodes::head_start(self)).max(at.after(WAIT))
+        } else {
+            at.after(WAIT)
         }
     }
 }

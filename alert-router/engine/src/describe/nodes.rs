@@ -1,6 +1,7 @@
 //! The nodes that an alert is about, for a maintenance and for inhibit rules.
 
 use std::net::IpAddr;
+use std::time::Duration;
 
 use super::host;
 use crate::state::TrackedAlert;
@@ -23,4 +24,14 @@ pub(crate) fn short_names(alert: &TrackedAlert) -> Vec<String> {
         _ => name.to_ascii_lowercase(),
     };
     of(alert).iter().take(MAX_NODES).map(short).collect()
+}
+
+/// By how much an alert may fire before the one that says best what is wrong with its node. That one comes within 14 minutes.
+pub(crate) fn head_start(alert: &TrackedAlert) -> Duration {
+    let minutes = match alert.labels.get("alertname") {
+        Some("KubeAggregatedAPIDown") => 7,
+        Some("TargetDown" | "KubeDaemonSetNotScheduled" | "KubeNodeDown") => 4,
+        _ => 0,
+    };
+    Duration::from_secs(60 * minutes)
 }

@@ -8,6 +8,7 @@ use crate::describe;
 use crate::describe::causes::{Causes, may_be_cause};
 use crate::names::{AlertKey, GroupId};
 use crate::notification::Notification;
+use crate::policy::Severity;
 use crate::state::{State, TrackedAlert};
 use crate::text::cut;
 
@@ -21,13 +22,23 @@ pub(super) fn add(content: &mut Content, state: &State, notification: &Notificat
         return;
     }
     alerts.sort_by_key(|&alert| (Reverse(alert.severity), alert.started_at(), &alert.key));
-    let mut texts: Vec<String> = alerts.iter().take(MAX_NAMED).map(|alert| describe::short_text(alert)).collect();
+    let mut texts = named(&alerts);
     if alerts.len() > MAX_NAMED {
         texts.push(format!("and {} more, all in the file", alerts.len() - MAX_NAMED));
         content.alerts.add_to_file(&alerts);
         content.attach_list = true;
     }
     content.omissions.push(format!("Also: {}", texts.join(", ")));
+}
+
+/// The texts of those that are named, each once. Many alerts of one rule do not crowd out the other rules.
+fn named(alerts: &[&TrackedAlert]) -> Vec<String> {
+    let (mut rules, mut texts) = (BTreeSet::new(), BTreeSet::new());
+    let (first, further): (Vec<&TrackedAlert>, Vec<_>) = alerts
+        .iter()
+        .partition(|alert| rules.insert(alert.labels.get("alertname")) || alert.severity == Severity::Critical);
+    let named = first.into_iter().chain(further).take(MAX_NAMED);
+    named.map(describe::short_text).filter(|text| texts.insert(text.clone())).collect()
 }
 
 fn find<'a>(state: &'a State, notification: &Notification) -> Vec<&'a TrackedAlert> {

@@ -12,6 +12,7 @@ use super::{Group, Groups, Inhibition, TrackedAlert};
 use crate::describe::nodes;
 use crate::names::{AlertKey, AlertRef, GroupId};
 use crate::policy::{InhibitRule, Severity};
+use crate::time::Timestamp;
 use crate::webhook::Labels;
 
 /// With `__start__`, how long before and after its cause an alert may begin. Kubernetes moves pods after five minutes, and the rules
@@ -33,6 +34,8 @@ pub(crate) struct Inhibitions {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Entry {
     severity: Severity,
+    /// Its start by the sender's clock, and then its wait for an alert about its node.
+    due: Timestamp,
     source_in: Vec<Bucket>,
     target_in: Vec<Bucket>,
     inhibited_by: Option<AlertRef>,
@@ -216,12 +219,10 @@ impl Inhibitions {
             .filter(move |bucket| of_source.contains(bucket) && bucket.allows(source, target))
     }
 
-    /// Whether an alert began before another one and can inhibit it. Of two that explain each other, the first keeps its message.
+    /// Whether an alert was due before another one and can inhibit it. Of two that explain each other, the first keeps its message.
     pub(crate) fn comes_before(&self, alert: &AlertRef, other: &AlertRef) -> bool {
-        let severity = |alert| self.alerts.get(alert).map(|entry| entry.severity);
-        alert.key.starts_at < other.key.starts_at
-            && severity(alert) >= severity(other)
-            && self.may_inhibit(alert, other)
+        let (Some(first), Some(second)) = (self.alerts.get(alert), self.alerts.get(other)) else { return false };
+        first.due < second.due && first.severity >= second.severity && self.may_inhibit(alert, other)
     }
 
     /// Whether the fault of a node or a cluster can inhibit this alert.
@@ -359,6 +360,7 @@ impl Entry {
         if rules.is_empty() {
             return entry;
         }
+        entry.due = alert.key.starts_at.after(nodes::head_start(alert));
         entry.nodes = alert.annotations.get("nodes").map(Box::from);
         let (mut labels, nodes) = (alert.labels.to_labels(), nodes::short_names(alert));
         for node in nodes.iter().map(String::as_str).chain(nodes.is_empty().then_some("")) {
@@ -410,7 +412,7 @@ mod tests {
 
     use super::*;
     use crate::policy::Matcher;
-    use crate::{Alert, DeliveryId, Engine, Event, Policy, Timestamp, Webhook};
+    use crate::{Alert, DeliveryId, Engine, Event, Policy, Webhook};
 
     thread_local! {
         /// How often an alert was tried as the one that inhibits another, or looked up.

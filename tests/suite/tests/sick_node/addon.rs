@@ -22,8 +22,8 @@ const MINUTES: u64 = 61;
 const FAULTS: [(Course, Option<&str>, &str); 6] = [
     (|node, minute| sick(node == 3, minute, Off), Some("pi-3"), "stops the cluster (pi-3 is down)"),
     (|node, minute| sick(node == 4, minute, Off), Some("pi-4"), "pi-4: exporter is not responding"),
-    (|node, minute| sick(node == 3, minute, NotReady), Some("pi-3"), "pi-3"),
-    (|node, minute| sick(node == 4, minute, Stopped), Some("pi-4"), "pi-4"),
+    (|node, minute| sick(node == 3, minute, NotReady), Some("pi-3"), "Node pi-3 is not ready"),
+    (|node, minute| sick(node == 4, minute, Stopped), Some("pi-4"), "Node pi-4 is not ready"),
     (|node, minute| sick(node == 3, minute, Damaged), Some("pi-3"), "(pi-3 has damaged files)"),
     (|node, minute| sick(node < 4, minute, Expired), None, "🔴 microk8s: Kubernetes is down, server.crt has expired"),
 ];
@@ -84,11 +84,11 @@ fn a_good_rolling_upgrade_has_no_message() -> Result<()> {
     Ok(())
 }
 
-/// Alertmanager repeats the other alerts twice in nine hours.
+/// Alertmanager repeats the other alerts twice in this time.
 #[test]
 #[ignore = "needs promtool and the addon's rules"]
 fn a_silence_of_the_message_holds_all_that_it_lists() -> Result<()> {
-    for alerts in evaluate(|node, minute| if node == 3 && minute >= 5 { Off } else { Well }, 9 * 60)? {
+    for alerts in evaluate(|node, minute| if node == 3 && minute >= 5 { Off } else { Well }, 510)? {
         let sent = messages(&alerts, |phone, minute| {
             if minute == 18 {
                 phone.silence("QuorumNoTolerance", 86_400);
