@@ -41,6 +41,10 @@ fn files_are_called_damaged_if_dqlite_refuses_them() -> Result<()> {
         |commands: &str| Program::new("sh", "sh").args(["-ec", commands]).arg(copy.path()).within(&folder).run(TIMEOUT);
     let mut exporter = HostExporter::start(cluster.node(3)?, Installation::PackageWithNodeRole)?;
     let index = |exporter: &HostExporter| exporter.page().ok()?.value("quorum_raft_last_index", &[]);
+    // A restart closes a segment. dqlite does without the last closed one, so there must be two.
+    until("some entries", TIMEOUT, || index(&exporter).filter(|index| *index > 100.0))?;
+    cluster.node(3)?.kill()?;
+    cluster.node(3)?.start()?;
     // dqlite takes a snapshot after 1024 entries.
     until("a snapshot", TIMEOUT, || index(&exporter).filter(|index| *index > 1050.0))?;
     cluster.node(3)?.kill()?;

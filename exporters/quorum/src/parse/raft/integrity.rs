@@ -57,8 +57,10 @@ pub fn snapshot(mut file: impl BufRead) -> Result<(), Damage> {
     if !head.starts_with(&LZ4_MAGIC) {
         return Ok(());
     }
+    // The decoder accepts a file without its end mark, and dqlite does not. In its place, these bytes are an error.
+    let frame = head.as_slice().chain(file).chain([0xff; 4].as_slice());
     // One byte more is asked for, so that the decoder gets to the checksum.
-    let mut database = FrameDecoder::new(head.as_slice().chain(file)).take(length.saturating_add(1));
+    let mut database = FrameDecoder::new(frame).take(length.saturating_add(1));
     require(io::copy(&mut database, &mut io::sink()).is_ok_and(|found| found == length))
 }
 
@@ -136,13 +138,16 @@ mod tests {
     }
 
     #[test]
-    fn every_changed_byte_of_a_compressed_snapshot_is_found() {
-        let info = FrameInfo::new().content_size(Some(200)).content_checksum(true);
+    fn every_changed_or_missing_byte_of_a_compressed_snapshot_is_found() {
+        // The header has a checksum of one byte, so with some lengths a changed header is valid too.
+        let info = FrameInfo::new().content_size(Some(180)).content_checksum(true);
         let mut encoder = FrameEncoder::with_frame_info(info, Vec::new());
-        encoder.write_all(&(0..200).collect::<Vec<u8>>()).unwrap();
+        encoder.write_all(&(0..180).collect::<Vec<u8>>()).unwrap();
         let whole = encoder.finish().unwrap();
         assert_eq!(snapshot(&whole[..]), Ok(()));
-        assert!((0..whole.len()).all(|place| snapshot(&flipped(&whole, place)[..]).is_err()));
-        assert!((0..200).all(|length| snapshot(&whole[..length]).is_err()));
+        for place in 0..whole.len() {
+            assert!(snapshot(&flipped(&whole, place)[..]).is_err(), "{place}");
+            assert!(snapshot(&whole[..place]).is_err(), "{place}");
+        }
     }
 }
