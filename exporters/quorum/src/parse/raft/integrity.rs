@@ -58,7 +58,7 @@ pub fn snapshot(mut file: impl BufRead) -> Result<(), Damage> {
         return Ok(());
     }
     // The decoder accepts a file without its end mark, and dqlite does not. In its place, these bytes are an error.
-    let frame = head.as_slice().chain(file).chain([0xff; 4].as_slice());
+    let frame = head.as_slice().chain(file).chain(io::repeat(0xff));
     // One byte more is asked for, so that the decoder gets to the checksum.
     let mut database = FrameDecoder::new(frame).take(length.saturating_add(1));
     require(io::copy(&mut database, &mut io::sink()).is_ok_and(|found| found == length))
