@@ -11,13 +11,13 @@ groups:
     rules:
       - alert: ZfsDiskLagging
         # A disk that wakes up is slow in one window of the exporter. Such windows must not add up to an hour, so the time only counts
-        # if the disk was also slow ten minutes earlier.
+        # if the disk was also slow ten minutes earlier, when its `instance` may have been another.
         numbers: {times: 3}
         settings: {threshold: times, limits: {times: 1.5 to 100 times slower}}
         for: 50m
         expr: |-
           ${slowdown} >= ${times}
-          and on (job, instance, pool, vdev) zfs_vdev_slowdown_ratio offset 10m >= ${times}
+          and on (pool, vdev) zfs_vdev_slowdown_ratio offset 10m >= ${times}
         condition: zfs_vdev_slowdown_ratio >= ${times}
         while: ${slowdown} > (1 + ${times}) / 2
         identity: [job, instance, pool, vdev]
