@@ -440,7 +440,7 @@ alerts:
       observed: |-
         label_join(floor((min by(cluster,file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>,"alert_id","/","cluster","file")
         or gjallarhorn:current{alertname="CertExpiring"} and on(cluster,file) (quorum_certificate_not_after_timestamp_seconds
-        unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + <<days>> * 86400 unless on(instance) quorum_certificate_not_after_timestamp_seconds))
+        unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + <<days>> * 86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
       annotations:
         action: |-
           {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
@@ -2051,7 +2051,7 @@ alerts:
         label_join((zfs_vdev_slowdown_ratio
         * on(job,instance,pool,vdev) group_left(name,serial)
         topk by(job,instance,pool,vdev) (1,zfs_disk_info) >= <<times>>
-        and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= <<times>>
+        and on(pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= <<times>>
         or on(job,instance,pool,vdev) (zfs_vdev_slowdown_ratio
         * on(job,instance,pool,vdev) group_left(name,serial)
         topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + <<times>>) / 2) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDiskLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskLagging"} and <<fired>>)))

@@ -54,7 +54,8 @@ upgrades() {
     release=$(basename "$release")
     if [ "$release" = "${GJALLARHORN_RELEASE:-$release}" ]; then build "$release"; fi
   done
-  tests 'test(/^releases::live::/)' GJALLARHORN_RELEASES="$releases"
+  build $last_release
+  tests 'test(/^(releases::live|restarts::upgrade)::/)' GJALLARHORN_RELEASES="$releases"
 }
 
 ordinary_life() {
@@ -206,13 +207,13 @@ needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' o
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out.
 step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
-  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|sick_node|releases::live|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
+  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
   GJALLARHORN_PEERS=newest
 step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
 needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
 needs=GJALLARHORN_ADDON_RULES step "sick nodes beside the rules of MicroK8s' addon" tests 'test(/^sick_node::/)'
-step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/)'
+step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^restarts::upgrade::/)'
 step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14

@@ -122,7 +122,7 @@ groups:
     expr: |-
       label_join(floor((min by(cluster,file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,"alert_id","/","cluster","file")
       or gjallarhorn:current{alertname="CertExpiring"} and on(cluster,file) (quorum_certificate_not_after_timestamp_seconds
-      unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400 unless on(instance) quorum_certificate_not_after_timestamp_seconds))
+      unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: CertExpiring

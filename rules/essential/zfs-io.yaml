@@ -22,7 +22,7 @@ groups:
       label_join((zfs_vdev_slowdown_ratio
       * on(job,instance,pool,vdev) group_left(name,serial)
       topk by(job,instance,pool,vdev) (1,zfs_disk_info) >= 3
-      and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= 3
+      and on(pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= 3
       or on(job,instance,pool,vdev) (zfs_vdev_slowdown_ratio
       * on(job,instance,pool,vdev) group_left(name,serial)
       topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + 3) / 2) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDiskLagging"} >= 3000)

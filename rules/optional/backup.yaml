@@ -87,7 +87,7 @@ groups:
     expr: |-
       label_join(count by(kind,location) (group by(instance,kind,location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1,"alert_id","/","kind","location")
       or gjallarhorn:current{alertname="BackupWatchedTwice"} and on(kind,location) backup_target_info
-      unless on(kind,location) (last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d]) unless on(job,instance) gjallarhorn_build_info)
+      unless on(kind,location) (last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d]) and on(job,instance) up unless on(job,instance) gjallarhorn_build_info)
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupWatchedTwice

@@ -29,7 +29,7 @@ groups:
     expr: |-
       label_join(count by(machine_id_hash) (group by(instance,machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1,"alert_id","/","machine_id_hash")
       or gjallarhorn:current{alertname="NodeMachineIdDuplicate"} and on() node_conformity_info{machine_id_hash!=""}
-      unless on(machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) unless on(instance) node_conformity_info{machine_id_hash!=""})
+      unless on(machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) and on(job,instance) up unless on(instance) node_conformity_info{machine_id_hash!=""})
     labels:
       alert_group: gjallarhorn-node-optional
       alertname: NodeMachineIdDuplicate
@@ -44,7 +44,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"NodeMachineIdDuplicate"} and on() up unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
+      gjallarhorn:current{alertname=~"NodeMachineIdDuplicate"} and on() up unless on(machine_id_hash) (last_over_time(node_conformity_info{machine_id_hash!=""}[1d]) and on(job,instance) up)
       or gjallarhorn:current{alertname=~"NodeSwapWillReturn|NodeNotConform"} and on(job,instance) node_conformity_info unless on(job,instance) gjallarhorn_source_state{role="node",state!~"ok|absent"} == 1
     labels:
       alert_group: gjallarhorn-node-optional

@@ -92,7 +92,7 @@ groups:
     expr: |-
       label_join(count by(cluster) (count by(cluster,fingerprint) (quorum_certificate_info unless on(job,instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"} unless on(cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""})) > 1,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="CertMismatch"} and on(cluster) (quorum_certificate_info
-      unless on(cluster) (last_over_time(quorum_certificate_info[1d]) unless on(instance) quorum_certificate_info))
+      unless on(cluster) (last_over_time(quorum_certificate_info[1d]) and on(job,instance) up unless on(instance) quorum_certificate_info))
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: CertMismatch

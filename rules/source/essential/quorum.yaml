@@ -393,7 +393,7 @@ groups:
           # A node that is switched off still has its certificate. One that became a worker no longer uses it.
           unless on (cluster, file) (
             last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + ${days} * 86400
-            unless on (instance) quorum_certificate_not_after_timestamp_seconds
+            and on (job, instance) up unless on (instance) quorum_certificate_not_after_timestamp_seconds
           )
         labels:
           severity: warning

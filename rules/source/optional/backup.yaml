@@ -212,7 +212,7 @@ groups:
           # An exporter that does not answer still has its target.
           unless on (kind, location) (
             last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])
-            unless on (job, instance) gjallarhorn_build_info
+            and on (job, instance) up unless on (job, instance) gjallarhorn_build_info
           )
         removed: |-
           on () gjallarhorn_build_info unless on (kind, location) backup_target_info

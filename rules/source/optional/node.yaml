@@ -39,11 +39,8 @@ groups:
         healthy: |-
           on () ${machine_ids}
           # A host that is switched off still has its id.
-          unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) unless on (instance) ${machine_ids})
-        # Every host that is still scraped answers.
-        removed: |-
-          on () up
-          unless on () up{job=~".*gjallarhorn-exporter.*"} == 0
+          unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) and on (job, instance) up unless on (instance) ${machine_ids})
+        removed: on () up unless on (machine_id_hash) (last_over_time(${machine_ids}[1d]) and on (job, instance) up)
         labels:
           severity: warning
         annotations:

@@ -200,7 +200,7 @@ groups:
         identity: [cluster]
         healthy: |-
           quorum_certificate_info
-          unless on (cluster) (last_over_time(quorum_certificate_info[1d]) unless on (instance) quorum_certificate_info)
+          unless on (cluster) (last_over_time(quorum_certificate_info[1d]) and on (job, instance) up unless on (instance) quorum_certificate_info)
         labels:
           severity: warning
         annotations:

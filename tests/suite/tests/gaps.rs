@@ -301,6 +301,22 @@ fn every_alert_outlasts_missing_data_at_two_minutes() -> Result<()> {
     run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, takes_hours)
 }
 
+/// One alert of each form, for a quick run: plain, with `while`, `clears_after`, `subject`, a recorded term, and two severities.
+#[test]
+#[ignore = "needs promtool"]
+fn each_form_of_alert_outlasts_missing_data() -> Result<()> {
+    const FORMS: [&str; 7] = [
+        "ZfsPoolSuspended",
+        "PiTooHot",
+        "QuorumLost",
+        "DiskFailing",
+        "ZfsPoolCapacity",
+        "ExporterDown",
+        "BackupOverdue",
+    ];
+    run(Intervals { scrape: 120, evaluation: 120 }, 6 * MINUTE, |case| FORMS.contains(&&*case.alert))
+}
+
 #[test]
 #[ignore = "needs promtool"]
 fn alerts_that_take_days_outlast_missing_data() -> Result<()> {

@@ -665,7 +665,7 @@ spec:
       - expr: |-
           label_join(floor((min by(cluster,file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,"alert_id","/","cluster","file")
           or gjallarhorn:current{alertname="CertExpiring"} and on(cluster,file) (quorum_certificate_not_after_timestamp_seconds
-          unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400 unless on(instance) quorum_certificate_not_after_timestamp_seconds))
+          unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: CertExpiring
@@ -2638,7 +2638,7 @@ spec:
           label_join((zfs_vdev_slowdown_ratio
           * on(job,instance,pool,vdev) group_left(name,serial)
           topk by(job,instance,pool,vdev) (1,zfs_disk_info) >= 3
-          and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= 3
+          and on(pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= 3
           or on(job,instance,pool,vdev) (zfs_vdev_slowdown_ratio
           * on(job,instance,pool,vdev) group_left(name,serial)
           topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + 3) / 2) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDiskLagging"} >= 3000)

@@ -109,7 +109,11 @@ fn input_series(labels: &Labels, samples: &[Option<f64>]) -> serde_json::Value {
 impl Case {
     /// The metrics that are there in the fault.
     pub(super) fn metrics(&self) -> BTreeSet<String> {
-        self.series.iter().filter(|(_, values)| values[0] != "-").map(|(series, _)| metric(series)).collect()
+        // A target that answers does not lose only its `up`.
+        let can_be_missing = |(series, values): &&(Labels, Vec<String>)| {
+            values[0] != "-" && (series["__name__"] != "up" || values[0] == "0")
+        };
+        self.series.iter().filter(can_be_missing).map(|(series, _)| metric(series)).collect()
     }
 
     pub(super) fn can_be_removed(&self) -> bool {

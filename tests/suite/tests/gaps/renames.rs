@@ -7,7 +7,8 @@ use super::*;
 const INTERVALS: Intervals = Intervals { scrape: 120, evaluation: 120 };
 
 /// These compare with the past of their series, and a target with another name has none. They end as removed.
-const NEED_THEIR_PAST: &[&str] = &["ZfsPoolFillingUp", "BackupSpaceLow", "HostLinkSlow", "PiFanGone", "PiSensorLost"];
+const NEED_THEIR_PAST: &[&str] =
+    &["ExporterDown", "ZfsPoolFillingUp", "BackupSpaceLow", "HostLinkSlow", "PiFanGone", "PiSensorLost"];
 
 fn has_ended(message: &Message) -> bool {
     is_green(message) || message.line.contains(": removed,")
