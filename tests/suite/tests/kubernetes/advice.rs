@@ -1,5 +1,7 @@
 //! The commands that the chart puts into alerts and runbooks run on its node, and those without `kubectl` also without the API server.
 
+use std::collections::BTreeSet;
+
 use super::operator::start_operator;
 use super::*;
 use crate::chart_commands::all_commands;
@@ -11,7 +13,7 @@ mkdir -p /var/lib/machine/{snap,var/snap/microk8s/common}
 ";
 
 /// The commands that the chart has put in, for this node, and without what they are piped into or followed by.
-fn of_chart() -> Result<Vec<String>> {
+fn of_chart() -> Result<BTreeSet<String>> {
     let marks =
         ["localhost:1913", "/var/log/containers", "kubectl -n gjallarhorn", "get prometheus -A", "pods -A -o wide -l"];
     let filled = all_commands()?.into_iter().map(|command| {
