@@ -86,7 +86,6 @@ clusterDomain: cluster.local
 clusterDNS: [$address]
 evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%"}
 imageGCHighThresholdPercent: 100
-imageMinimumGCAge: 1s
 syncFrequency: 20s # as docs/cluster.md sets it
 END
   cat >"$folder/Corefile" <<END

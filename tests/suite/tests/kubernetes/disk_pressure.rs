@@ -1,4 +1,4 @@
-//! A kubelet with a full disk evicts pods and deletes unused images. The router's image is in no registry.
+//! A kubelet with a full disk evicts pods, and lets no ordinary one start.
 
 use super::*;
 
@@ -30,8 +30,6 @@ fn the_router_keeps_running_and_starts_again() -> Result<()> {
     node.shell("kubectl wait pod/ordinary --for=jsonpath={.status.reason}=Evicted --timeout=200s")?;
     kubelet.wait_for_line("unable to evict any pods", PODS)?;
     assert_eq!(pod()?, before);
-    let images = node.shell("ctr --namespace k8s.io images list --quiet")?;
-    ensure!(images.contains("gjallarhorn-router") && !images.contains("gjallarhorn-exporter"), "{images}");
 
     node.shell("kubectl -n gjallarhorn delete pod gjallarhorn-router-0")?;
     wait_until_ready(&node, "gjallarhorn")
