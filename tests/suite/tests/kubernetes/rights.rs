@@ -83,7 +83,7 @@ const CASES: &[Case] = &[
     },
     Case {
         pod: "{containers: [{name: quorum, volumeMounts: [{$patch: delete, mountPath: /host/var/snap/microk8s}, {$patch: delete, mountPath: /host/var/snap/microk8s/common}]}]}",
-        says: "find /host/var/snap",
+        says: "list /host/var/snap",
         ..case("quorum", "the mount of `/var/snap/microk8s`", "quorum")
     },
     Case {
