@@ -82,6 +82,12 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
+      observed: |-
+        label_join((sum by(asset,place) (max by(instance,asset,place) (last_over_time(backup_asset_fresh_copies[1h]) unless (last_over_time(backup_asset_fresh_copies[1h]) and on() up unless on(job,instance) up)) and on(asset,place) backup_asset_fresh_copies{place="offsite"}) < on(asset) group_left() max by(asset) (backup_asset_needed_offsite_copies))
+        or on(asset)
+        (sum by(asset) (max by(instance,asset,place) (last_over_time(backup_asset_fresh_copies[1h]) unless (last_over_time(backup_asset_fresh_copies[1h]) and on() up unless on(job,instance) up)) and on(asset) backup_asset_fresh_copies) < on(asset) max by(asset) (backup_asset_needed_copies)),"alert_id","/","asset","place")
+        or (label_replace((gjallarhorn:current{alertname="BackupCopiesMissing"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupCopiesMissing"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupCopiesMissing"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="BackupCopiesMissing"}) and on(asset) backup_asset_fresh_copies
+        and on(asset) backup_asset_needed_copies
   BackupCoverageUnknown:
     set: essential
     file: backup

@@ -94,10 +94,10 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join((sum by(asset,place) (max by(instance,asset,place) (last_over_time(backup_asset_fresh_copies[1h])) and on(asset,place) backup_asset_fresh_copies{place="offsite"}) < on(asset) group_left() max by(asset) (backup_asset_needed_offsite_copies))
+      label_join((sum by(asset,place) (max by(instance,asset,place) (last_over_time(backup_asset_fresh_copies[1h]) unless (last_over_time(backup_asset_fresh_copies[1h]) and on() up unless on(job,instance) up)) and on(asset,place) backup_asset_fresh_copies{place="offsite"}) < on(asset) group_left() max by(asset) (backup_asset_needed_offsite_copies))
       or on(asset)
-      (sum by(asset) (max by(instance,asset,place) (last_over_time(backup_asset_fresh_copies[1h])) and on(asset) backup_asset_fresh_copies) < on(asset) max by(asset) (backup_asset_needed_copies)),"alert_id","/","asset","place")
-      or gjallarhorn:current{alertname="BackupCopiesMissing"} and on(asset) backup_asset_fresh_copies
+      (sum by(asset) (max by(instance,asset,place) (last_over_time(backup_asset_fresh_copies[1h]) unless (last_over_time(backup_asset_fresh_copies[1h]) and on() up unless on(job,instance) up)) and on(asset) backup_asset_fresh_copies) < on(asset) max by(asset) (backup_asset_needed_copies)),"alert_id","/","asset","place")
+      or (label_replace(gjallarhorn:current{alertname="BackupCopiesMissing"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="BackupCopiesMissing"}) and on(asset) backup_asset_fresh_copies
       and on(asset) backup_asset_needed_copies
     labels:
       alert_group: gjallarhorn-backup-optional

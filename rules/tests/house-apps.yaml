@@ -130,6 +130,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: odin, namespace: web, pod: db-0, severity: warning}
             exp_annotations:
+              condition: 'increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
               evidence: "fault 420 420 AppOutOfMemory/warning/web/db-0\ninterval 60"
               summary: "web/db-0: was killed, it needs more memory than its limit. Raise the limit"
               <<: &app_out_of_memory
@@ -142,6 +143,7 @@ tests:
                 runbook_url: "/runbooks/AppOutOfMemory"
           - exp_labels: {instance: pi-2, namespace: web, pod: cloud-7d9c5b8f6b-x2x4v, severity: warning}
             exp_annotations:
+              condition: 'increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
               evidence: "fault 420 420 AppOutOfMemory/warning/web/cloud-7d9c5b8f6b-x2x4v\ninterval 60"
               summary: "web/cloud: was killed, it needs more memory than its limit. Raise the limit"
               <<: &app_out_of_memory_2

@@ -20,6 +20,7 @@ tests:
         exp_alerts:
           - exp_labels: {instance: pi-3, severity: warning}
             exp_annotations:
+              condition: 'max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))'
               evidence: "fault 1020 1020 KubeNodeDown/warning/pi-3\ninterval 60"
               summary: "pi-3: Kubernetes has lost this node, its pods do not run. Check power and network"
               <<: &kube_node_down
@@ -43,6 +44,7 @@ tests:
         exp_alerts:
           - exp_labels: {condition: DiskPressure, instance: odin, severity: warning}
             exp_annotations:
+              condition: 'max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))'
               evidence: "fault 1080 1080 KubeNodeEvicting/warning/odin/DiskPressure\ninterval 60"
               summary: "odin: Kubernetes stops pods on this node, because its disk is full. Delete files"
               <<: &kube_node_evicting
@@ -57,6 +59,7 @@ tests:
                 runbook_url: "/runbooks/KubeNodeEvicting"
           - exp_labels: {condition: MemoryPressure, instance: pi-2, severity: warning}
             exp_annotations:
+              condition: 'max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))'
               evidence: "fault 1080 1080 KubeNodeEvicting/warning/pi-2/MemoryPressure\ninterval 60"
               summary: "pi-2: Kubernetes stops pods on this node, because its memory is full. Move an app away"
               <<: &kube_node_evicting_2

@@ -7,7 +7,7 @@
 groups:
   - name: gjallarhorn-house-kubernetes
     terms:
-      ready_nodes: label_replace(kube_node_status_condition{condition="Ready",status="true"}, "instance", "$1", "node", "(.+)")
+      ready_nodes: label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"}), "instance", "$1", "node", "(.+)")
       # Of each app.
       ready_pods: |-
         label_replace(kube_deployment_status_replicas_available, "app", "$1", "deployment", "(.+)")
@@ -36,7 +36,7 @@ groups:
         expr: |-
           max by (instance) (
             label_replace(
-              kube_node_status_condition{condition="Ready",status="true"} == 0
+              max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0)
               unless on (node) kube_node_spec_unschedulable == 1,
               "instance", "$1", "node", "(.+)"
             )
@@ -62,14 +62,14 @@ groups:
         expr: |-
           max by (instance, condition) (
             label_replace(
-              kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"} == 1,
+              max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1,
               "instance", "$1", "node", "(.+)"
             )
           )
         identity: [instance, condition]
         healthy: |-
           label_replace(
-            kube_node_status_condition{status="true"}
+            max by (node, condition) (kube_node_status_condition{status="true"})
             unless on (node, condition) kube_node_status_condition{status="unknown"} == 1,
             "instance", "$1", "node", "(.+)"
           )
@@ -153,13 +153,15 @@ groups:
 
       - alert: AppOutOfMemory
         expr: |-
-          max by (namespace, pod, instance) (label_replace(kube_pod_info, "instance", "$1", "node", "(.+)"))
+          max by (namespace, pod, instance) (label_replace(max by (namespace, pod, node) (kube_pod_info), "instance", "$1", "node", "(.+)"))
           and on (namespace, pod)
           (
             increase(kube_pod_container_status_restarts_total[15m]) > 0
             and on (namespace, pod, container)
             kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
           )
+        condition: |-
+          increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
         identity: [namespace, pod]
         # A Deployment is known by its name.
         subject: |-
@@ -281,7 +283,7 @@ groups:
           coredns_dns_responses_total
           and on () coredns_dns_responses_total offset 3m
         # CoreDNS is no longer scraped.
-        removed: on () up unless on () (up{job=~".*dns.*"} or coredns_dns_responses_total)
+        removed: on () up unless on () (up and on (job) present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
         labels:
           severity: warning
         annotations:

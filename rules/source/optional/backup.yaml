@@ -22,7 +22,11 @@ groups:
         unless on (job, instance, target) label_replace(gjallarhorn_source_up{role="backup"} == 0, "target", "$1", "item", "(.*)")
         unless on (job, instance) ${left_out}
       # An exporter that restarts has not lost its copies.
-      copies: max by (instance, asset, place) (last_over_time(backup_asset_fresh_copies[1h]))
+      copies: max by (instance, asset, place) (${recent_copies})
+      # A target that was renamed or removed has no copies.
+      recent_copies: |-
+        last_over_time(backup_asset_fresh_copies[1h])
+        unless (last_over_time(backup_asset_fresh_copies[1h]) and on () up unless on (job, instance) up)
     rules:
       # For backups that take hours: a run that hangs is noticed before the next one is overdue.
       - alert: BackupTakesTooLong
@@ -235,6 +239,8 @@ groups:
       # copies of one asset may be watched by several exporters. With the label `place` it is about copies in another house.
       - alert: BackupCopiesMissing
         for: 1h
+        # A renamed target counts twice for up to five minutes.
+        clears_after: 6m
         expr: |-
           (
             sum by (asset, place) (${copies} and on (asset, place) backup_asset_fresh_copies{place="offsite"})
