@@ -286,16 +286,16 @@ spec:
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(instance) (label_replace(kube_node_status_condition{condition="Ready",status="true"} == 0 unless on(node) kube_node_spec_unschedulable == 1,"instance","$1","node","(.+)")),"alert_id","/","instance")
-          or gjallarhorn:current{alertname="KubeNodeDown"} and on(instance) (label_replace(kube_node_status_condition{condition="Ready",status="true"},"instance","$1","node","(.+)") == 1)
+          label_join(max by(instance) (label_replace(max by(node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on(node) kube_node_spec_unschedulable == 1,"instance","$1","node","(.+)")),"alert_id","/","instance")
+          or gjallarhorn:current{alertname="KubeNodeDown"} and on(instance) (label_replace(max by(node) (kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)") == 1)
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: KubeNodeDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(instance,condition) (label_replace(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"} == 1,"instance","$1","node","(.+)")),"alert_id","/","instance","condition")
-          or gjallarhorn:current{alertname="KubeNodeEvicting"} and on(instance,condition) (label_replace(kube_node_status_condition{status="true"} unless on(node,condition) kube_node_status_condition{status="unknown"} == 1,"instance","$1","node","(.+)"))
+          label_join(max by(instance,condition) (label_replace(max by(node,condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1,"instance","$1","node","(.+)")),"alert_id","/","instance","condition")
+          or gjallarhorn:current{alertname="KubeNodeEvicting"} and on(instance,condition) (label_replace(max by(node,condition) (kube_node_status_condition{status="true"}) unless on(node,condition) kube_node_status_condition{status="unknown"} == 1,"instance","$1","node","(.+)"))
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alertname: KubeNodeEvicting
@@ -318,7 +318,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(namespace,pod,instance) (label_replace(kube_pod_info,"instance","$1","node","(.+)"))
+          label_join((max by(namespace,pod,instance) (label_replace(max by(namespace,pod,node) (kube_pod_info),"instance","$1","node","(.+)"))
           and on(namespace,pod)
           (increase(kube_pod_container_status_restarts_total[15m]) > 0 and on(namespace,pod,container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1))
           * on(namespace,pod) group_left(alert_subject) topk by(namespace,pod) (1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}")) ^ 0,"alert_id","/","namespace","pod")
@@ -363,9 +363,9 @@ spec:
           or gjallarhorn:current{alertname=~"CronJobFailing"} and on() kube_pod_info unless on(namespace,cronjob) kube_cronjob_spec_suspend == 0
           or gjallarhorn:current{alertname=~"VolumeFull"} and on() kube_pod_info unless on(namespace,persistentvolumeclaim) kube_persistentvolumeclaim_info
           or gjallarhorn:current{alertname=~"AppOutOfMemory"} and on() kube_pod_info unless on(namespace,pod) kube_pod_info
-          or gjallarhorn:current{alertname=~"KubeNodeDown"} and on() label_replace(kube_node_status_condition{condition="Ready",status="true"},"instance","$1","node","(.+)")
-          or gjallarhorn:current{alertname=~"KubeNodeEvicting"} and on() label_replace(kube_node_status_condition{condition="Ready",status="true"},"instance","$1","node","(.+)") unless on(instance) label_replace(kube_node_status_condition{condition="Ready",status="true"},"instance","$1","node","(.+)")
-          or gjallarhorn:current{alertname=~"ClusterDnsFailing"} and on() up unless on() (up{job=~".*dns.*"} or coredns_dns_responses_total)
+          or gjallarhorn:current{alertname=~"KubeNodeDown"} and on() label_replace(max by(node) (kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")
+          or gjallarhorn:current{alertname=~"KubeNodeEvicting"} and on() label_replace(max by(node) (kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)") unless on(instance) label_replace(max by(node) (kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")
+          or gjallarhorn:current{alertname=~"ClusterDnsFailing"} and on() up unless on() (up and on(job) present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
         labels:
           alert_group: gjallarhorn-house-kubernetes
           alert_state: removed
@@ -831,9 +831,9 @@ spec:
         annotations:
           action: 'Check whether the host is up: `ping {{$labels.instance}}`. If it is,
             see why: `kubectl describe node {{$labels.instance}}`.'
-          condition: max by (instance) (label_replace(kube_node_status_condition{condition="Ready",status="true"}
-            == 0 unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node",
-            "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeDown",alert_id=%q}`
+          condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"}
+            == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1",
+            "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeDown",alert_id=%q}`
             $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
           description: Kubernetes starts the pods on other nodes, except those with a volume
             on this one.
@@ -854,7 +854,8 @@ spec:
           action: 'See which pods were stopped: `kubectl get pods -A --field-selector status.phase=Failed`.
             {{if eq $labels.condition "DiskPressure"}}Then free space on the node.{{else}}Then
             give the largest app a limit.{{end}}'
-          condition: max by (instance, condition) (label_replace(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}
+          condition: max by (instance, condition) (label_replace(max by (node, condition)
+            (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"})
             == 1, "instance", "$1", "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeEvicting",alert_id=%q}`
             $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
           description: The node has less {{if eq $labels.condition "DiskPressure"}}disk
@@ -922,10 +923,9 @@ spec:
           action: |-
             {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Compare its use with its limit: `kubectl -n {{$labels.namespace}} top pod {{$labels.pod}}`. Then raise `resources.limits.memory`.
-          condition: max by (namespace, pod, instance) (label_replace(kube_pod_info, "instance",
-            "$1", "node", "(.+)")) and on (namespace, pod) (increase(kube_pod_container_status_restarts_total[15m])
-            > 0 and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}
-            == 1){{range printf `gjallarhorn:no_data{alertname="AppOutOfMemory",alert_id=%q}`
+          condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring
+            (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}
+            == 1{{range printf `gjallarhorn:no_data{alertname="AppOutOfMemory",alert_id=%q}`
             $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
           description: Kubernetes has started it again. If it always needs that much, this
             repeats.
