@@ -9,6 +9,7 @@ use tracing::warn;
 const VARIABLE: &str = "GJALLARHORN_COMMANDS";
 
 /// The commands for runbooks and for the router's own alerts. A mistake in them is no reason to deliver no alert.
+#[expect(clippy::disallowed_methods, reason = "read once, and the same for the whole process")]
 pub(crate) static COMMANDS: LazyLock<Commands> = LazyLock::new(|| {
     let Ok(json) = std::env::var(VARIABLE) else { return Commands::default() };
     serde_json::from_str(&json).unwrap_or_else(|error| {

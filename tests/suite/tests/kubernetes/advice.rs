@@ -1,5 +1,7 @@
 //! The commands that the chart puts into alerts and runbooks run on its node, and those without `kubectl` also without the API server.
 
+#![expect(clippy::print_stdout, reason = "a person reads the transcript")]
+
 use std::collections::BTreeSet;
 
 use super::operator::start_operator;

@@ -4,6 +4,8 @@
 //! exporters are recorded in each state, and stand for some minutes each. promtool evaluates the rules that ship over them, with
 //! their real waiting times, and the router's engine makes the messages.
 
+#![expect(clippy::print_stdout, reason = "a person reads the transcript")]
+
 mod home;
 mod recording;
 mod sick;

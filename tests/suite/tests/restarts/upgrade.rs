@@ -1,5 +1,7 @@
 //! The programs and rules of the last release are replaced by today's, while alerts fire and a silence stands.
 
+#![expect(clippy::print_stdout, reason = "a person reads the transcript")]
+
 use std::path::Path;
 
 use gjallarhorn_rig::http;
