@@ -130,7 +130,6 @@ tests:
         exp_alerts:
           - exp_labels: {instance: odin, namespace: web, pod: db-0, severity: warning}
             exp_annotations:
-              condition: 'increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
               evidence: "fault 420 420 AppOutOfMemory/warning/web/db-0\ninterval 60"
               summary: "web/db-0: was killed, it needs more memory than its limit. Raise the limit"
               <<: &app_out_of_memory
@@ -139,11 +138,10 @@ tests:
                   Compare its use with its limit: `kubectl -n web top pod db-0`. Then raise
                   `resources.limits.memory`.
                 description: "Kubernetes has started it again. If it always needs that much, this repeats."
-                condition: 'max by (namespace, pod, instance) (label_replace(kube_pod_info, "instance", "$1", "node", "(.+)")) and on (namespace, pod) (increase(kube_pod_container_status_restarts_total[15m]) > 0 and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1)'
+                condition: 'increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
                 runbook_url: "/runbooks/AppOutOfMemory"
           - exp_labels: {instance: pi-2, namespace: web, pod: cloud-7d9c5b8f6b-x2x4v, severity: warning}
             exp_annotations:
-              condition: 'increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
               evidence: "fault 420 420 AppOutOfMemory/warning/web/cloud-7d9c5b8f6b-x2x4v\ninterval 60"
               summary: "web/cloud: was killed, it needs more memory than its limit. Raise the limit"
               <<: &app_out_of_memory_2
@@ -152,7 +150,7 @@ tests:
                   Compare its use with its limit: `kubectl -n web top pod cloud-7d9c5b8f6b-x2x4v`. Then
                   raise `resources.limits.memory`.
                 description: "Kubernetes has started it again. If it always needs that much, this repeats."
-                condition: 'max by (namespace, pod, instance) (label_replace(kube_pod_info, "instance", "$1", "node", "(.+)")) and on (namespace, pod) (increase(kube_pod_container_status_restarts_total[15m]) > 0 and on (namespace, pod, container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1)'
+                condition: 'increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1'
                 runbook_url: "/runbooks/AppOutOfMemory"
       - {alertname: AppOutOfMemory, eval_time: 1h, exp_alerts: []}
 

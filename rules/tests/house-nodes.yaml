@@ -20,14 +20,13 @@ tests:
         exp_alerts:
           - exp_labels: {instance: pi-3, severity: warning}
             exp_annotations:
-              condition: 'max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))'
               evidence: "fault 1020 1020 KubeNodeDown/warning/pi-3\ninterval 60"
               summary: "pi-3: Kubernetes has lost this node, its pods do not run. Check power and network"
               <<: &kube_node_down
                 over: "pi-3: lost node alert cleared"
                 action: "Check whether the host is up: `ping pi-3`. If it is, see why: `kubectl describe node pi-3`."
                 description: "Kubernetes starts the pods on other nodes, except those with a volume on this one."
-                condition: 'max by (instance) (label_replace(kube_node_status_condition{condition="Ready",status="true"} == 0 unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))'
+                condition: 'max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))'
                 runbook_url: "/runbooks/KubeNodeDown"
 
   - name: a full node stops pods
@@ -44,7 +43,6 @@ tests:
         exp_alerts:
           - exp_labels: {condition: DiskPressure, instance: odin, severity: warning}
             exp_annotations:
-              condition: 'max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))'
               evidence: "fault 1080 1080 KubeNodeEvicting/warning/odin/DiskPressure\ninterval 60"
               summary: "odin: Kubernetes stops pods on this node, because its disk is full. Delete files"
               <<: &kube_node_evicting
@@ -55,11 +53,10 @@ tests:
                 description: >-
                   The node has less disk space left than Kubernetes keeps in reserve. The stopped pods
                   start elsewhere, and the next node may be full soon.
-                condition: 'max by (instance, condition) (label_replace(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"} == 1, "instance", "$1", "node", "(.+)"))'
+                condition: 'max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))'
                 runbook_url: "/runbooks/KubeNodeEvicting"
           - exp_labels: {condition: MemoryPressure, instance: pi-2, severity: warning}
             exp_annotations:
-              condition: 'max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))'
               evidence: "fault 1080 1080 KubeNodeEvicting/warning/pi-2/MemoryPressure\ninterval 60"
               summary: "pi-2: Kubernetes stops pods on this node, because its memory is full. Move an app away"
               <<: &kube_node_evicting_2
@@ -70,7 +67,7 @@ tests:
                 description: >-
                   The node has less memory left than Kubernetes keeps in reserve. The stopped pods start
                   elsewhere, and the next node may be full soon.
-                condition: 'max by (instance, condition) (label_replace(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"} == 1, "instance", "$1", "node", "(.+)"))'
+                condition: 'max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))'
                 runbook_url: "/runbooks/KubeNodeEvicting"
 
   - name: DNS fails for a tenth of the queries and more
