@@ -126,7 +126,8 @@ fn messages(alerts: &[Firing], person: impl Fn(&mut Phone, u64)) -> Result<Vec<M
 
 /// The alerts of each minute: with the default rules, and with the house rules too.
 fn evaluate(course: Course, minutes: u64) -> Result<[Vec<Firing>; 2]> {
-    let addon = std::env::var(RULES).with_context(|| format!("set {RULES}: see tests/rig/peers/README.md"))?;
+    let addon =
+        gjallarhorn_rig::peer::given(RULES).with_context(|| format!("set {RULES}: see tests/rig/peers/README.md"))?;
     let house = shipped("house")?;
     let all = [groups(Path::new(&addon))?, shipped("essential")?, house.clone()].concat();
     let folder = temporary()?;
