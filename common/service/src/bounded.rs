@@ -4,7 +4,7 @@
 //! the event loop. The reported size of a file is not used, because kernel files report 0 or 4096.
 
 use std::fs::{self, File};
-use std::io::Read;
+use std::io::{Read, Seek as _, SeekFrom};
 use std::path::Path;
 
 use nix::fcntl::{AT_FDCWD, OFlag};
@@ -27,6 +27,18 @@ pub fn read(path: &Path, limit: usize) -> Result<Vec<u8>, Failure> {
     if bytes.len() > limit {
         return Err(oversized("read", path, limit, "bytes"));
     }
+    Ok(bytes)
+}
+
+/// Reads `length` bytes of a file from `offset` on, or fewer if it ends before.
+///
+/// # Errors
+/// `absent`, `denied` or `refused`, depending on the error of the system.
+pub fn read_range(path: &Path, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
+    let (mut file, mut bytes) = (open(path)?, Vec::with_capacity(length));
+    let failed = |error| Failure::io("read", path, error);
+    file.seek(SeekFrom::Start(offset)).map_err(failed)?;
+    file.take(u64::try_from(length).unwrap_or(u64::MAX)).read_to_end(&mut bytes).map_err(failed)?;
     Ok(bytes)
 }
 

@@ -6,6 +6,7 @@
 use gjallarhorn_metrics::{families, label_values};
 
 use crate::model::coverage::{DataType, Location, Reason, State};
+use crate::model::read_back::Progress;
 use crate::model::{Outcome, PartState, Place};
 use crate::source::{KINDS, Method};
 
@@ -80,6 +81,14 @@ families! {
     pub VERIFIED = gauge "backup_verified_timestamp_seconds" Seconds [target, item];
     /// When the stored data failed its newest verification. No series if that one was good.
     pub VERIFY_FAILED = gauge "backup_verify_failed_timestamp_seconds" Seconds [target, item];
+    /// When stored data was last read and was intact: a sample that the exporter read, or a verification that a job reported. 0 if never.
+    pub READ_BACK = gauge "backup_read_back_timestamp_seconds" Seconds [target, item];
+    /// 1 for whether the exporter has read the newest snapshots back, or why not. Only for restic with a password.
+    pub READ_BACK_STATE = gauge "backup_read_back_state" None [target, state: Progress::WORDS];
+    /// What counts against `read-back-per-day` since 00:00 UTC.
+    pub READ_BACK_BYTES = gauge "backup_read_back_today_bytes" Bytes [target];
+    /// 1 if reading back found an index, a pack, a tree or a chunk that is damaged or gone. No series until it was read back.
+    pub DAMAGED = gauge "backup_damaged" None [target];
     /// Since when a backup has been running. No series while none is.
     pub RUNNING_SINCE = gauge "backup_running_since_timestamp_seconds" Seconds [target, item];
     /// The time of the newest backup that is dated more than ten minutes in the future. It counts when that time has come. No series

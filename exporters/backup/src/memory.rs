@@ -18,6 +18,9 @@ const LONGEST_NAME: usize = 200;
 /// A folder with more files is not cleaned.
 const MOST_FILES: usize = 100_000;
 
+/// The folder for what reading back has shown, beside the folder `backup`.
+const READ_BACK: &str = "read-back";
+
 /// What is remembered of a target, by item.
 pub(crate) type Records = BTreeMap<String, Record>;
 
@@ -63,15 +66,22 @@ impl Memory {
 
     /// Removes the files of targets that are not in the configuration any more.
     pub(crate) fn clean(&self) {
-        let files = bounded::list(&self.folder, MOST_FILES).unwrap_or_default();
-        for file in files.iter().filter(|file| file.ends_with(".yaml") && !self.configured.contains(*file)) {
-            warn(self.file(file).remove());
+        for folder in [&self.folder, &self.folder.with_file_name(READ_BACK)] {
+            let files = bounded::list(folder, MOST_FILES).unwrap_or_default();
+            for file in files.iter().filter(|file| file.ends_with(".yaml") && !self.configured.contains(*file)) {
+                warn(StateFile::new(folder, file, VERSION).remove());
+            }
         }
     }
 
     fn file(&self, name: &str) -> StateFile {
         StateFile::new(&self.folder, name, VERSION)
     }
+}
+
+/// The file in which the source of a target keeps what it has read back.
+pub(crate) fn read_back_file(state: &Path, target: &str) -> StateFile {
+    StateFile::new(&state.join(READ_BACK), &name(target), VERSION)
 }
 
 fn name(target: &str) -> String {

@@ -40,7 +40,12 @@ pub(crate) fn samples(targets: &[Shown<'_>], assets: &Assets, needed: Needed) ->
     for class in Class::ALL {
         match class {
             Class::Deadlines => {}
-            Class::Alerts => targets.iter().for_each(|target| stores(target, &mut out)),
+            Class::Alerts => {
+                for target in targets {
+                    stores(target, &mut out);
+                    damage(target, &mut out);
+                }
+            }
             Class::Details => {
                 copies(assets, needed, &mut out);
                 targets.iter().for_each(|target| whole(target, &mut out));
@@ -85,13 +90,15 @@ impl Class {
         let current = state.filter(|_| target.is_current);
         match (self, record.ended) {
             (Class::Deadlines, None) => out.together(2, |out| deadline(at, record, out)),
-            (Class::Alerts, None) => out.together(8 + Outcome::ALL.len(), |out| {
+            (Class::Alerts, None) => out.together(10 + Outcome::ALL.len(), |out| {
                 state.iter().for_each(|state| newest(at, &state.status, out));
                 out.push_some(&family::PAUSED, at, current.map(|state| state.paused));
+                current.iter().for_each(|state| verification(at, state, out));
                 remembered(at, record, out);
             }),
             (Class::Details, None) => out.together(16, |out| {
                 out.push_some(&family::LAST_SUCCESS_START, at, record.last_success_start);
+                out.push_some(&family::READ_BACK, at, state.map(|_| target.state.last_read_back(item).unwrap_or(0)));
                 state.iter().for_each(|state| details(at, &state.status, out));
                 current.iter().for_each(|state| present(at, state, out));
             }),
@@ -117,9 +124,23 @@ fn stores(target: &Shown<'_>, out: &mut SnapshotBuilder) {
     }
 }
 
-fn whole(target: &Shown<'_>, out: &mut SnapshotBuilder) {
+fn damage(target: &Shown<'_>, out: &mut SnapshotBuilder) {
     if target.is_current {
         out.push_some(&family::UNREADABLE, [target.name], target.state.unreadable);
+        if let Some(read_back) = &target.state.read_back {
+            out.push(&family::READ_BACK_STATE, [target.name, read_back.progress.word()], 1_u64);
+            out.push_some(&family::DAMAGED, [target.name], read_back.is_damaged());
+        }
+    }
+}
+
+fn whole(target: &Shown<'_>, out: &mut SnapshotBuilder) {
+    if target.is_current {
+        out.push_some(
+            &family::READ_BACK_BYTES,
+            [target.name],
+            target.state.read_back.as_ref().map(|read| read.bytes_today),
+        );
         out.push_some(&family::STALE_LOCKS, [target.name], target.state.stale_locks);
         out.push_some(&family::FREE, [target.name], target.state.free_bytes);
         out.push(&family::INCOMPLETE, [target.name], target.state.incomplete.is_some());
@@ -178,6 +199,9 @@ fn present(at: [&str; 2], state: &ItemState, out: &mut SnapshotBuilder) {
     out.push_some(&family::RUNNING_SINCE, at, state.running_since.map(seconds));
     out.push_some(&family::RUN_DEADLINE, at, state.run_deadline.map(seconds));
     out.push_some(&family::IN_FUTURE, at, state.in_future.map(seconds));
+}
+
+fn verification(at: [&str; 2], state: &ItemState, out: &mut SnapshotBuilder) {
     out.push_some(&family::VERIFIED, at, state.verified.map(seconds));
     out.push_some(&family::VERIFY_FAILED, at, state.verify_failed.map(seconds));
 }

@@ -132,6 +132,7 @@ impl Backup {
 
     /// Reads a target, and remembers what must survive a restart.
     pub(crate) fn read(&self, target: &Watched, source: &mut dyn Source, now: Timestamp) -> Result<(), Failure> {
+        source.look_for(&|| self.coverage.as_ref().map(|coverage| coverage.wanted()).unwrap_or_default());
         let mut reading = source.read(utc(now))?;
         if target.kind != "runs" {
             runs::add_verification(&mut reading, &target.history);
@@ -145,6 +146,7 @@ impl Backup {
         }
         let mut state = TargetState::clone(&before);
         state.read(reading, &target.plan, utc(now));
+        state.read_back = source.take_read_back().map(Arc::new);
         let state = Arc::new(state);
         *lock(&target.state) = (Arc::clone(&state), Some(now));
         if let Some((coverage, found)) = found {

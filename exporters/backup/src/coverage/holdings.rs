@@ -1,10 +1,12 @@
 //! What each target holds, as its last reading showed.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use super::disks::Store;
 use super::machine::Machine;
 use crate::config::Target;
+use crate::model::read_back::ReadBack;
 use crate::model::{Held, PartState, Reading, Record, Storage};
 use crate::state::TargetState;
 
@@ -29,6 +31,8 @@ pub(super) struct Holder {
 pub(super) struct Holdings {
     /// What its source knows.
     pub(super) contents: Vec<(Held, Version)>,
+    /// What its source found in them.
+    pub(super) read_back: Option<Arc<ReadBack>>,
     /// The version of what `covers` names.
     pub(super) declared: Option<Version>,
     /// When its newest good backup began, in seconds since 1970.
@@ -124,6 +128,7 @@ impl Holder {
         let newest = state.watched().filter_map(|(_, record)| record.last_success_start).max();
         Holdings {
             newest,
+            read_back: state.read_back.clone(),
             contents: found.contents.into_iter().filter_map(judged).collect(),
             declared: oldest(state, store),
             folder,

@@ -1,6 +1,5 @@
 //! This machine: its name and its file systems.
 
-use std::collections::BTreeMap;
 use std::net::{IpAddr, UdpSocket};
 use std::path::Path;
 
@@ -12,8 +11,6 @@ use crate::model::Storage;
 
 /// Enough for a host with many containers.
 const MOUNTS_LIMIT: usize = 4 << 20;
-/// File systems on a disk of this machine. Asking another kind for its size may hang.
-const LOCAL: [&str; 5] = ["ext2", "ext3", "ext4", "xfs", "f2fs"];
 
 /// Reads this machine.
 #[derive(Debug)]
@@ -27,8 +24,6 @@ pub(super) struct Machine {
 #[derive(Clone, Debug, Default)]
 pub(super) struct FileSystems {
     pub(super) mounts: Vec<Mount>,
-    /// Bytes in those that are not ZFS, by mount point.
-    pub(super) used: BTreeMap<String, u64>,
 }
 
 impl Machine {
@@ -53,17 +48,7 @@ impl Machine {
     }
 
     pub(super) fn file_systems(&self) -> FileSystems {
-        let mounts = self.mounts();
-        let used = |mount: &Mount| {
-            let space =
-                nix::sys::statvfs::statvfs(&self.root.place(Path::new(mount.point.trim_start_matches('/')))).ok()?;
-            Some((
-                mount.point.clone(),
-                space.blocks().saturating_sub(space.blocks_free()).saturating_mul(space.fragment_size()),
-            ))
-        };
-        let used = mounts.iter().filter(|mount| LOCAL.contains(&mount.kind.as_str())).filter_map(used).collect();
-        FileSystems { mounts, used }
+        FileSystems { mounts: self.mounts() }
     }
 
     /// A folder without links in its path, and the file system that it is on now.

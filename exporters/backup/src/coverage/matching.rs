@@ -35,8 +35,6 @@ pub(super) struct Matches<'a> {
     pub(super) doubts: Vec<(Reason, &'a str)>,
     /// Why it is in none, and the target that leaves it out.
     pub(super) causes: Vec<(Reason, &'a str)>,
-    /// A target whose backup is far too small to hold it.
-    pub(super) too_small: Option<&'a str>,
     /// Whether a target that could take it has made no backup since it was created.
     pub(super) is_waiting: bool,
     /// Whether it is itself a copy.
@@ -68,7 +66,8 @@ impl<'a> Index<'a> {
                     }
                     Held::Dataset(name) => index.datasets.entry(name).or_default().push((target, (), version)),
                     Held::Folders(folders) => {
-                        index.folders.push((target, FolderBackup::new(folders, originals), version))
+                        let read_back = holder.read.as_ref().and_then(|read| read.read_back.as_deref());
+                        index.folders.push((target, FolderBackup::new(folders, read_back, originals), version))
                     }
                     Held::SomeClaims(namespaces) => index.unnamed.push((target, namespaces, version)),
                 }
@@ -94,7 +93,6 @@ impl<'a> Index<'a> {
                     found.causes.push((Reason::SamePool, target))
                 }
                 Answer::Perhaps(reason) => found.doubts.push((reason, target)),
-                Answer::TooSmall => found.too_small = Some(target),
                 Answer::Excluded => found.causes.push((Reason::Excluded, target)),
                 Answer::No => {}
             }
@@ -146,7 +144,11 @@ impl<'a> Index<'a> {
         if let Some(version) =
             declared.filter(|version| names(&holder.covers, data) && version.time >= data.created.as_second())
         {
-            self.add(target, version, data, found);
+            // Nothing says in which files of a damaged repository it is.
+            match holder.read.as_ref().and_then(|read| read.read_back.as_ref()?.is_damaged()) {
+                Some(true) => found.doubts.push((Reason::Unreadable, target)),
+                _ => self.add(target, version, data, found),
+            }
         }
         if holder.tool == "velero" && is_host_path {
             found.causes.push((Reason::HostPath, target));

@@ -19,6 +19,7 @@ use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
 use crate::model::original::{Claim, Dataset};
+use crate::model::read_back::Wanted;
 use crate::model::{Reading, utc};
 use crate::source::datasets::Lister;
 use crate::source::{Paths, claims};
@@ -34,12 +35,14 @@ mod report;
 #[cfg(test)]
 mod tests;
 mod verdict;
+mod wanted;
 
 pub use crate::config::coverage::Config;
 use data::Originals;
 use holdings::{Found, Holder};
 use machine::{FileSystems, Machine};
 use verdict::{Judge, Memory, Row};
+use wanted::FirstLists;
 
 /// The source that lists PersistentVolumeClaims.
 pub const CLAIMS: &str = "claims";
@@ -66,6 +69,7 @@ pub(crate) struct Coverage {
     results: Results,
     file: StateFile,
     known: Mutex<Known>,
+    first_lists: FirstLists,
     /// What the file holds.
     stored: Mutex<Memory>,
 }
@@ -116,6 +120,7 @@ impl Coverage {
             lasts: role.every.get() + role.grace.map_or(role.every.get() / 3, |grace| grace.get()),
             results: results.clone(),
             file,
+            first_lists: FirstLists::default(),
             stored: Mutex::new(memory.clone()),
             known: Mutex::new(Known { holders, lacks_datasets, memory, ..Known::default() }),
         })))
@@ -125,8 +130,10 @@ impl Coverage {
     pub(crate) fn polls(self: &Arc<Self>) -> Vec<Poll> {
         let poll = |source, list: fn(&Coverage, Timestamp) -> Result<(), Failure>| {
             let coverage = Arc::clone(self);
+            self.first_lists.begin(source);
             let round = move |now| {
                 let outcome = list(&coverage, now);
+                coverage.first_lists.end(source);
                 coverage.store(now);
                 outcome
             };
@@ -156,6 +163,19 @@ impl Coverage {
         (known.datasets, known.file_systems, known.judged) = (Some((now, listed.datasets)), file_systems, None);
         known.lacks_datasets = !listed.unreadable.is_empty();
         listed.unreadable.pop().map_or(Ok(()), |(_, failure)| Err(failure))
+    }
+
+    /// The folders that need a backup, as they were last listed. Blocks until the first lists have come.
+    pub(crate) fn wanted(&self) -> Wanted {
+        self.first_lists.wait();
+        let known = lock(&self.known);
+        let originals = Originals {
+            host: &self.machine.host,
+            file_systems: &known.file_systems,
+            claims: known.claims.as_ref().map(|(_, claims)| claims.as_slice()),
+            datasets: known.datasets.as_ref().map_or(&[], |(_, datasets)| datasets),
+        };
+        wanted::of(originals, &self.config)
     }
 
     /// Takes the contents out of the reading of a target. Blocks.

@@ -98,8 +98,12 @@ fn advice(reason: Reason) -> &'static str {
         Reason::HostPath => {
             "Velero skips hostPath volumes, MicroK8s' default storage. Back up the folder on its node, or move the claim to OpenEBS."
         }
-        Reason::Excluded => "An exclude of the backup names it.",
-        Reason::Unreadable => "A target that may hold it, or the list of datasets, has not been read.",
+        Reason::Excluded => {
+            "The backup of a folder above it leaves it out. Check excludes, --one-file-system, links and rights."
+        }
+        Reason::Unreadable => {
+            "A target that may hold it is damaged or has not been read, or the list of datasets has not. See above."
+        }
         Reason::HoldsBackups => "A repository is in it. If nothing else is, mark it as scratch.",
         Reason::Elsewhere => {
             "It seems to be copied by something that this exporter does not see. Add a target for that job, with `covers: NAME`."

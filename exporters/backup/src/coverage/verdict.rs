@@ -102,7 +102,6 @@ impl Judge<'_> {
         let (had_copy, real) = (remembered.copy.is_some(), copy.as_ref().filter(is_real));
         let is_by_hand =
             real.is_some_and(|copy| copy.is_current) && !remembered.copy.as_ref().is_some_and(|copy| copy.is_current);
-        found.doubts.extend(found.too_small.filter(|_| had_copy).map(|target| (Reason::Mount, target)));
         // The backups of a cluster are not seen from here, or the list of its claims is not.
         let is_volume = self.originals.claims.is_none()
             && data.name.rsplit('/').next().is_some_and(|name| name.starts_with("pvc-"));
@@ -115,7 +114,7 @@ impl Judge<'_> {
             .iter()
             .copied()
             .max_by_key(|(reason, target)| (std::cmp::Reverse(*reason), !target.is_empty()));
-        let lacking = lacking.unwrap_or((Reason::NotIncluded, found.too_small.unwrap_or_default()));
+        let lacking = lacking.unwrap_or((Reason::NotIncluded, ""));
         let (state, (reason, target)) = match (real.filter(|copy| copy.is_current), found.doubts.iter().min()) {
             _ if data.is_scratch() || names(&self.config.scratch.0, data) => (State::Scratch, of_copy),
             (Some(copy), _) if self.now <= copy.deadline => (State::Covered, of_copy),

@@ -7,7 +7,7 @@ use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::text::{ago, bytes, span};
 
 use crate::model::{Backup, Ended, Outcome, PartState, Record, Status, utc};
-use crate::state::ItemState;
+use crate::state::{ItemState, TargetState};
 
 /// How long ago a time in seconds since 1970 was.
 pub(super) fn age(seconds: i64, now: Timestamp) -> Duration {
@@ -39,7 +39,8 @@ fn parts(record: &Record, now: Timestamp, out: &mut String) {
 }
 
 /// An item that is watched.
-pub(super) fn watched(name: &str, record: &Record, state: Option<&ItemState>, now: Timestamp, out: &mut String) {
+pub(super) fn watched(name: &str, record: &Record, target: &TargetState, now: Timestamp, out: &mut String) {
+    let state = target.items.get(name).map(Box::as_ref);
     let since = |seconds: i64| age(seconds, now);
     if !name.is_empty() {
         let _ = writeln!(out, "  {name}");
@@ -65,6 +66,10 @@ pub(super) fn watched(name: &str, record: &Record, state: Option<&ItemState>, no
     }
     if let Some(started) = state.and_then(|state| state.running_since) {
         let _ = writeln!(out, "  running     for {}", span(since(started.as_second())));
+    }
+    if state.is_some() && record.last_success.is_some() {
+        let last = target.last_read_back(name).map_or_else(|| "never".to_owned(), |last| ago(since(last)));
+        let _ = writeln!(out, "  read back   {last}");
     }
     let verified = state.map(|state| (state.verify_failed, state.verified)).unwrap_or_default();
     let _ = match verified {

@@ -17,6 +17,7 @@ use crate::source::Method;
 use crate::state::{ItemState, TargetState};
 
 mod item;
+mod read_back;
 
 /// How a target is. The worst comes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,6 +26,9 @@ enum Condition {
     Lost,
     /// For so many seconds.
     Overdue(Reverse<i64>),
+    /// Some of the stored data cannot be read back.
+    Damaged,
+    VerifyFailed,
     Unreadable,
     /// The newest backup failed, is incomplete or empty. An older one is young enough.
     NewestBad,
@@ -50,6 +54,7 @@ impl Condition {
             let conditions = [
                 (record.lost > 0 && record.last_success.is_none(), Condition::Lost),
                 (late > 0 && !is(|item| item.paused), Condition::Overdue(Reverse(late))),
+                (is(|item| item.verify_failed.is_some()), Condition::VerifyFailed),
                 (is(|item| item.status.last_bad().is_some()), Condition::NewestBad),
                 (record.is_expected() && !record.parts.is_whole(), Condition::PartMissing),
                 (is(|item| item.status.has_shrunk()), Condition::Shrunk),
@@ -59,6 +64,7 @@ impl Condition {
             conditions.into_iter().find_map(|(holds, condition)| holds.then_some(condition))
         };
         let of_source = [
+            (state.is_damaged() || state.unreadable > Some(0), Condition::Damaged),
             (is_unreadable, Condition::Unreadable),
             (is_away, Condition::NotThere),
             (!state.has_backups(), Condition::NoneYet),
@@ -69,6 +75,8 @@ impl Condition {
 
     fn word(self) -> &'static str {
         match self {
+            Condition::Damaged => "DAMAGED",
+            Condition::VerifyFailed => "verify FAILED",
             Condition::Lost => "LOST",
             Condition::PartMissing => "part missing",
             Condition::Shrunk => "much smaller",
@@ -119,7 +127,8 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
     if !forgotten.is_empty() {
         let _ = writeln!(out, "{:<16}{}", "forgotten", forgotten.join(", "));
     }
-    let unverified = rows.iter().filter(|row| row.state.items.values().all(|item| item.verified.is_none()));
+    let unverified =
+        rows.iter().filter(|row| row.state.items.keys().all(|item| row.state.last_read_back(item).is_none()));
     let unverified: Vec<&str> = unverified.map(|row| row.target.name.as_str()).collect();
     if !unverified.is_empty() {
         let _ = writeln!(out, "{:<16}{}", "never verified", unverified.join(", "));
@@ -193,7 +202,7 @@ impl<'r> Row<'r> {
         let mut records: Vec<_> = state.watched().collect();
         records.sort_by_key(|(_, record)| record.deadline);
         for (name, record) in records {
-            item::watched(name, record, state.items.get(name).map(Box::as_ref), now, out);
+            item::watched(name, record, state, now, out);
         }
         for (name, record, why) in state.ended() {
             item::ended(name, record, why, now, out);
@@ -201,6 +210,7 @@ impl<'r> Row<'r> {
         if let Some(count) = state.unreadable.filter(|count| *count > 0) {
             let _ = writeln!(out, "  damaged     {count} cannot be read and are left out, the log names them");
         }
+        state.read_back.iter().for_each(|found| read_back::write(found, out));
         for (store, usable) in &state.stores {
             if let Err(reason) = usable {
                 let _ = writeln!(out, "  store       {store} CANNOT BE USED: {reason}");

@@ -52,9 +52,9 @@ label_values! {
         Elsewhere = "elsewhere",
         /// Backups are stored in it, and perhaps other data.
         HoldsBackups = "holds-backups",
-        /// A target that may hold it, or the list of datasets, has not been read.
+        /// A target that may hold it is damaged or has not been read, or the list of datasets has not.
         Unreadable = "unreadable",
-        /// An exclude of a backup names it.
+        /// It is at or below a path of a backup, which leaves it out.
         Excluded = "excluded",
         /// Velero skips hostPath volumes.
         HostPath = "host-path",

@@ -8,6 +8,7 @@ pub mod coverage;
 pub mod excludes;
 pub mod original;
 pub mod part;
+pub mod read_back;
 pub mod record;
 pub mod schedule;
 pub mod status;

@@ -1,6 +1,6 @@
 //! Where backups are read from. Adding a kind is one line in `kinds!` below and a module with a `Config`.
 //!
-//! Nothing here can change a backup: a [`Source`] has one method, and it reads.
+//! Nothing here can change a backup: a [`Source`] only reads.
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -14,6 +14,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use self::target::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
+use crate::model::read_back::{ReadBack, Wanted};
 use crate::model::{Place, Reading};
 
 pub mod claims;
@@ -50,6 +51,14 @@ pub trait Source: Send {
     /// # Errors
     /// The source as a whole cannot be read. A part that cannot be read is no error, and no number either.
     fn read(&mut self, now: Timestamp) -> Result<Reading, Failure>;
+
+    /// Lets the next reading look into the backups, if the source can. `wanted` gives the folders to look for, and may block.
+    fn look_for(&mut self, _wanted: &dyn Fn() -> Wanted) {}
+
+    /// What that reading found in them.
+    fn take_read_back(&mut self) -> Option<ReadBack> {
+        None
+    }
 
     /// The time until the next reading, if that must be sooner than usual: asked after each reading, also after one that failed.
     fn next_in(&self) -> Option<Duration> {

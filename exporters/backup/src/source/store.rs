@@ -46,6 +46,26 @@ pub trait Store: Send {
     /// It cannot be read; `absent` if it was deleted since it was listed.
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure>;
 
+    /// `length` bytes of a file from `offset` on, or fewer if it ends before. A pack is named `data/01/0123…`.
+    ///
+    /// # Errors
+    /// As [`Store::get`]; `unsupported` if the store gives only whole files.
+    fn get_range(&mut self, name: &str, _offset: u64, _length: usize) -> Result<Vec<u8>, Failure> {
+        Err(Failure::new(FailureKind::Unsupported, "read a part of", name))
+    }
+
+    /// The files in the 256 folders below `data`, without the names of those.
+    ///
+    /// # Errors
+    /// As [`Store::list`].
+    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
+        let mut packs = Vec::new();
+        for folder in 0..=u8::MAX {
+            packs.extend(self.list(&format!("data/{folder:02x}"), limit.saturating_sub(packs.len()))?);
+        }
+        Ok(packs)
+    }
+
     /// Bytes that can still be written, if the store says so.
     fn free_bytes(&mut self) -> Option<u64> {
         None
@@ -80,6 +100,23 @@ fn within(response: Response, limit: usize, what: &str) -> Result<Vec<u8>, Failu
     Ok(response.body.into())
 }
 
+/// The value of the header `Range`.
+fn range(offset: u64, length: usize) -> String {
+    format!("bytes={offset}-{}", offset.saturating_add(u64::try_from(length.saturating_sub(1)).unwrap_or(u64::MAX)))
+}
+
+/// The body of the response to a request with [`range`].
+fn ranged(response: Response, offset: u64, length: usize, what: &str) -> Result<Vec<u8>, Failure> {
+    match response.status {
+        // The file ends before.
+        416 => Ok(Vec::new()),
+        200 if offset > 0 || response.body.len() > length => {
+            Err(Failure::new(FailureKind::Unsupported, "read a part of", what).because("the server ignores `Range`"))
+        }
+        _ => within(response, length, what),
+    }
+}
+
 /// A folder of this machine.
 #[derive(Debug)]
 pub struct Folder(PathBuf);
@@ -108,7 +145,7 @@ impl Folder {
         let folder = self.0.display();
         failure.because(format!(
             "a group of the exporter must be able to read the files; run `chgrp -R backup {folder} && \
-             chmod -R g+rX {folder} && chmod g+s {folder}/*/`"
+             chmod -R g+rX {folder} && chmod g+s {folder}/*/ {folder}/data/*/`"
         ))
     }
 }
@@ -120,6 +157,10 @@ impl Store for Folder {
 
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure> {
         bounded::read(&self.0.join(name), limit).map_err(|failure| self.with_advice(failure))
+    }
+
+    fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
+        bounded::read_range(&self.0.join(name), offset, length).map_err(|failure| self.with_advice(failure))
     }
 
     fn free_bytes(&mut self) -> Option<u64> {

@@ -3,9 +3,11 @@
 //! An item that a reading lacks is in one of three states: not visible (nothing changes), removed on purpose, or lost.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
+use crate::model::read_back::ReadBack;
 use crate::model::{Backup, Comparison, Ended, Gone, Item, Reading, Record, Schedule, Status};
 
 mod plan;
@@ -32,6 +34,8 @@ pub(crate) struct TargetState {
     pub(crate) stores: BTreeMap<String, Result<(), String>>,
     pub(crate) incomplete: Option<String>,
     pub(crate) notes: Vec<String>,
+    /// `None` if its source does not read back.
+    pub(crate) read_back: Option<Arc<ReadBack>>,
 }
 
 /// An item as the last reading showed it.
@@ -77,6 +81,17 @@ impl TargetState {
     /// The items that are only listed, and why.
     pub(crate) fn ended(&self) -> impl Iterator<Item = (&str, &Record, Ended)> {
         self.records.iter().filter_map(|(name, record)| Some((name.as_str(), record, record.ended?)))
+    }
+
+    /// When the exporter or a verification last read data of an item and found it intact, in seconds since 1970.
+    pub(crate) fn last_read_back(&self, item: &str) -> Option<i64> {
+        let sampled = self.read_back.as_ref().and_then(|read_back| read_back.sampled.get(item)).copied();
+        sampled.max(self.items.get(item).and_then(|item| item.verified).map(Timestamp::as_second))
+    }
+
+    /// Whether reading back has found damage.
+    pub(crate) fn is_damaged(&self) -> bool {
+        self.read_back.as_ref().is_some_and(|read_back| read_back.is_damaged() == Some(true))
     }
 
     /// Whether a good backup of anything is known.

@@ -13,6 +13,7 @@ use std::time::SystemTime;
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, until};
 use gjallarhorn_role_backup::config::Config;
+use gjallarhorn_role_backup::model::read_back::Wanted;
 use gjallarhorn_role_backup::model::{Backup, Outcome, Reading};
 use gjallarhorn_role_backup::source::Paths;
 use gjallarhorn_service::config::parse;
@@ -157,8 +158,11 @@ fn read(folder: &Path, now: Timestamp) -> Result<Reading, Failure> {
     let folder = folder.display();
     let target = format!("{{restic: {{repository: {folder}/r, password-file: {folder}/password}}}}");
     let config: Config = parse("backup", &format!("targets: {{photos: {target}}}")).unwrap();
-    let paths = Paths { root: "/".into(), state: "/nowhere".into(), target: "photos".into() };
-    config.targets["photos"].source.open(&paths, true).read(now)
+    let state = tempfile::tempdir().unwrap();
+    let paths = Paths { root: "/".into(), state: state.path().into(), target: "photos".into() };
+    let mut source = config.targets["photos"].source.open(&paths, true);
+    source.look_for(&Wanted::default);
+    source.read(now)
 }
 
 fn text(value: &Value) -> &str {
@@ -174,6 +178,8 @@ fn modified(path: &Path) -> Timestamp {
 }
 
 fn sorted(mut items: BTreeMap<String, Vec<Backup>>) -> BTreeMap<String, Vec<Backup>> {
+    // Restic does not list which paths have data.
+    items.values_mut().flatten().for_each(|backup| backup.parts = None);
     items.values_mut().for_each(|backups| backups.sort_by_key(|backup| (backup.started, backup.files)));
     items
 }
@@ -229,7 +235,10 @@ fn many_snapshots_are_as_restic_lists_them() {
         let (read, listed) = (past(&item.backups), past(&expected[name]));
         let count = item.count.unwrap_or(read.len());
         assert_eq!((read.first(), read.last(), count), (listed.first(), listed.last(), listed.len()), "{name}");
-        assert!(item.backups.last().is_some_and(|last| expected[name].contains(last)), "{name}");
+        assert!(
+            item.backups.last().is_some_and(|last| expected[name].contains(&Backup { parts: None, ..last.clone() })),
+            "{name}"
+        );
     }
 }
 

@@ -13,34 +13,18 @@ fn usb() -> Storage {
 }
 
 #[test]
-fn a_dataset_below_a_path_is_covered_only_if_the_size_of_the_backup_shows_it() {
-    let datasets = vec![
-        dataset("tank", 2),
-        dataset("tank/mail", 5),
-        dataset("tank/photos", 100),
-        dataset("tank/music", 50),
-        dataset("tank2", 1),
-    ];
-    for (paths, gibibytes, expected) in [
-        (&["/tank"][..], Some(150), [COVERED; 4]),
-        // --one-file-system
-        (&["/tank"], Some(2), [COVERED, MOUNT, NONE, NONE]),
-        // An --exclude-file names the music.
-        (&["/tank"], Some(107), [PART, PART, COVERED, PART]),
-        // restic before 0.17
-        (&["/tank"], None, [COVERED, MOUNT, MOUNT, MOUNT]),
-        (&["/tank/mail/", "/tank/photos"], None, [NONE, COVERED, COVERED, NONE]),
-        // The photos were not mounted.
-        (&["/tank/mail", "/tank/photos"], Some(5), [NONE, PART, PART, NONE]),
-        (&["/tank/photos/2026"], Some(20), [NONE, NONE, PART, NONE]),
-        (&["/"], Some(165), [COVERED; 4]),
-        (&["/"], Some(8), [MOUNT, MOUNT, NONE, MOUNT]),
+fn without_reading_back_only_a_dataset_that_a_path_names_is_covered() {
+    let datasets = vec![dataset("tank", 2), dataset("tank/mail", 5), dataset("tank/photos", 100), dataset("tank2", 1)];
+    for (path, gibibytes, expected) in [
+        ("/tank", 107, [COVERED, MOUNT, MOUNT, NONE]),
+        ("/tank/mail/", 5, [NONE, COVERED, NONE, NONE]),
+        ("/tank/photos", 5, [NONE, NONE, PART, NONE]),
+        ("/tank/photos/2026", 20, [NONE, NONE, PART, NONE]),
     ] {
         let house = House::new(RESTIC, None, datasets.clone());
-        house.read("r", [item(&usb(), [of_folders(paths, &[], gibibytes.map(|size| size * GIB))])]);
-        let found = ["tank", "tank/mail", "tank/photos", "tank/music"].map(|name| house.verdict(name));
-        assert_eq!(found, expected, "{paths:?} {gibibytes:?}");
-        assert!(paths == ["/"] || house.verdict("tank2") == NONE);
+        let (host, paths, size) = ("odin".to_owned(), vec![path.to_owned()], Some(gibibytes * GIB));
+        house.read("r", [item(&usb(), [Held::Folders(Folders { host, paths, size, ..Folders::default() })])]);
+        assert_eq!(["tank", "tank/mail", "tank/photos", "tank2"].map(|name| house.verdict(name)), expected, "{path}");
     }
 }
 

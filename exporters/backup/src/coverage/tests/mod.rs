@@ -49,7 +49,7 @@ fn of_dataset(name: &str) -> Held {
 fn of_folders(paths: &[&str], excludes: &[&str], size: Option<u64>) -> Held {
     let owned = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect();
     let excludes = Excludes { patterns: owned(excludes), ..Excludes::default() };
-    Held::Folders(Folders { host: "odin".to_owned(), paths: owned(paths), excludes, crosses_mounts: None, size })
+    Held::Folders(Folders { host: "odin".to_owned(), paths: owned(paths), excludes, crosses_mounts: Some(true), size })
 }
 
 /// An item whose newest backup, of last night, holds these.
@@ -114,8 +114,7 @@ impl House {
 
     fn rows(&self, now: i64) -> Vec<Row> {
         let Known { holders, memory, .. } = &mut *lock(&self.coverage.known);
-        let mut file_systems = self.coverage.machine.file_systems();
-        file_systems.used = [("/".to_owned(), 8 * GIB)].into();
+        let file_systems = self.coverage.machine.file_systems();
         let (host, claims) = (self.coverage.machine.host.as_str(), self.claims.as_deref());
         let originals = Originals { host, file_systems: &file_systems, claims, datasets: &self.datasets };
         Judge {

@@ -28,16 +28,23 @@ impl Key {
     /// The content of an encrypted file; `None` if it was encrypted with another key, or changed since.
     #[must_use]
     pub fn decrypt(&self, encrypted: &[u8]) -> Option<Vec<u8>> {
-        let (vector, rest) = encrypted.split_first_chunk::<BLOCK>()?;
-        let (text, code) = rest.split_last_chunk::<BLOCK>()?;
-        (self.code(vector, text) == *code).then(|| self.apply(vector, text))
+        self.decrypt_in_place(&mut encrypted.to_vec()).map(<[u8]>::to_vec)
+    }
+
+    /// The same without a copy.
+    pub(crate) fn decrypt_in_place<'a>(&self, encrypted: &'a mut [u8]) -> Option<&'a [u8]> {
+        let (vector, rest) = encrypted.split_first_chunk_mut::<BLOCK>()?;
+        let (text, code) = rest.split_last_chunk_mut::<BLOCK>()?;
+        if self.code(vector, text) != *code {
+            return None;
+        }
+        self.apply(vector, text);
+        Some(text)
     }
 
     /// Encrypts and decrypts: in counter mode both are the same.
-    pub(super) fn apply(&self, vector: &[u8; BLOCK], text: &[u8]) -> Vec<u8> {
-        let mut text = text.to_vec();
-        ctr::Ctr128BE::<Aes256>::new(&self.encrypt.into(), vector.into()).apply_keystream(&mut text);
-        text
+    pub(super) fn apply(&self, vector: &[u8; BLOCK], text: &mut [u8]) {
+        ctr::Ctr128BE::<Aes256>::new(&self.encrypt.into(), vector.into()).apply_keystream(text);
     }
 
     /// The authentication code of a ciphertext. The bits of `r` that must be zero are cleared by [`Poly1305`].

@@ -1,8 +1,8 @@
-//! Encrypted files: snapshots and locks. Their name is the SHA-256 of what is stored, so that damage shows before anything is
+//! Encrypted files: snapshots, locks and indexes. Their name is the SHA-256 of what is stored, so that damage shows before anything is
 //! decrypted.
 
 use std::fmt;
-use std::io::Read as _;
+use std::io::Read;
 
 use ruzstd::decoding::StreamingDecoder;
 use sha2::{Digest as _, Sha256};
@@ -16,7 +16,7 @@ const WINDOW: u64 = 8 << 20;
 
 /// The name of a file: the SHA-256 of its bytes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Id([u8; 32]);
+pub struct Id(pub(super) [u8; 32]);
 
 /// Why a file gives nothing.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -46,6 +46,11 @@ impl Id {
     #[must_use]
     pub fn short(&self) -> u64 {
         self.0.first_chunk().map_or(0, |bytes| u64::from_be_bytes(*bytes))
+    }
+
+    /// Its bytes as eight numbers that do not depend on each other.
+    pub(crate) fn words(&self) -> impl Iterator<Item = u32> {
+        self.0.as_chunks().0.iter().map(|bytes| u32::from_be_bytes(*bytes))
     }
 
     /// Reads 64 hexadecimal digits; `None` for any other name, such as that of a file that is still being written.
@@ -92,20 +97,29 @@ pub fn json(id: Id, stored: &[u8], key: &Key, limit: usize) -> Result<Vec<u8>, U
 /// # Errors
 /// `Oversized` and `Malformed` of [`Unreadable`].
 pub fn decompress(content: Vec<u8>, limit: usize) -> Result<Vec<u8>, Unreadable> {
-    let malformed = |error: &dyn fmt::Display| Unreadable::Malformed(format!("cannot decompress it: {error}"));
-    let json = match content.split_first() {
-        Some((&COMPRESSED, compressed)) => {
-            let decoder = StreamingDecoder::new_with_max_window_size(compressed, WINDOW);
-            let most = u64::try_from(limit).unwrap_or(u64::MAX).saturating_add(1);
-            let mut json = Vec::new();
-            decoder
-                .map_err(|error| malformed(&error))?
-                .take(most)
-                .read_to_end(&mut json)
-                .map_err(|error| malformed(&error))?;
-            json
-        }
-        _ => content,
+    let json = if content.first() == Some(&COMPRESSED) {
+        let most = u64::try_from(limit).unwrap_or(u64::MAX).saturating_add(1);
+        let mut json = Vec::new();
+        reader(&content)?.take(most).read_to_end(&mut json).map_err(|error| not_zstd(&error))?;
+        json
+    } else {
+        content
     };
     if json.len() > limit { Err(Unreadable::Oversized(limit)) } else { Ok(json) }
+}
+
+/// The JSON in decrypted content, without a limit.
+pub(super) fn reader(content: &[u8]) -> Result<Box<dyn Read + '_>, Unreadable> {
+    match content.split_first() {
+        Some((&COMPRESSED, compressed)) => zstd(compressed),
+        _ => Ok(Box::new(content)),
+    }
+}
+
+pub(super) fn zstd(compressed: &[u8]) -> Result<Box<dyn Read + '_>, Unreadable> {
+    Ok(Box::new(StreamingDecoder::new_with_max_window_size(compressed, WINDOW).map_err(|error| not_zstd(&error))?))
+}
+
+fn not_zstd(error: &dyn fmt::Display) -> Unreadable {
+    Unreadable::Malformed(format!("cannot decompress it: {error}"))
 }

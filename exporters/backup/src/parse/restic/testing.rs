@@ -13,7 +13,8 @@ pub(crate) const OTHER_KEY: Key = Key { encrypt: [4; 32], mac_k: [5; 16], mac_r:
 /// An encrypted file.
 pub(crate) fn encrypt(key: &Key, content: &[u8]) -> Vec<u8> {
     let vector = [7; 16];
-    let text = key.apply(&vector, content);
+    let mut text = content.to_vec();
+    key.apply(&vector, &mut text);
     let code = key.code(&vector, &text);
     [vector.as_slice(), &text, &code].concat()
 }

@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use gjallarhorn_service::config::Size;
 use gjallarhorn_service::secret::SecretFile;
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -11,6 +12,12 @@ use super::snapshots::Origin;
 use crate::parse::restic::GroupBy;
 use crate::source::store::{Access, Address};
 use crate::source::{Method, Open, Paths, Source};
+
+/// The defaults of `read-back-per-day`. A provider may charge for what is read from a server.
+const FROM_FOLDER: u64 = 4 << 30;
+const FROM_SERVER: u64 = 512 << 20;
+
+type PerDay = Size<0, { 1 << 40 }>;
 
 /// The key `restic` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]
@@ -23,6 +30,7 @@ pub struct Config {
     filter: Filter,
     /// Without it: by host and paths, with what [`super::hosts`] and [`super::tags`] find.
     pub(super) group_by: Option<GroupBy>,
+    read_back_per_day: Option<PerDay>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -39,6 +47,8 @@ struct Keys {
     #[serde(default)]
     tags: Vec<String>,
     group_by: Option<GroupBy>,
+    /// The most that is read of indexes, trees and files in a day. 0 switches reading back off.
+    read_back_per_day: Option<PerDay>,
 }
 
 /// Which snapshots count: those of the host that have all of the paths and all of the tags.
@@ -64,11 +74,20 @@ impl TryFrom<Keys> for Config {
             password_file: keys.password_file,
             filter,
             group_by: keys.group_by,
+            read_back_per_day: keys.read_back_per_day,
         })
     }
 }
 
 impl Config {
+    pub(super) fn is_on_server(&self) -> bool {
+        !matches!(self.repository, Address::Folder(_))
+    }
+
+    pub(super) fn read_back_per_day(&self) -> u64 {
+        self.read_back_per_day.map_or(if self.is_on_server() { FROM_SERVER } else { FROM_FOLDER }, Size::get)
+    }
+
     /// Whether such snapshots count.
     pub(super) fn wants(&self, origin: &Origin) -> bool {
         let Filter { host, paths, tags } = &self.filter;
@@ -81,7 +100,7 @@ impl Config {
 impl Open for Config {
     fn open(&self, paths: &Paths) -> Box<dyn Source> {
         let store = self.repository.open(&paths.root, self.access.clone());
-        Box::new(Restic::new(self.clone(), store))
+        Box::new(Restic::new(self.clone(), store, paths))
     }
 
     fn location(&self) -> String {

@@ -1,7 +1,7 @@
 //! A restic repository, read without `restic`: no lock is taken and nothing is written.
 //!
 //! With the password every snapshot says what it holds; each is read once ([`snapshots`]), and [`items`] makes a reading of them.
-//! Without it there are only the times of files. [`locks`] show what is running.
+//! Without it there are only the times of files. [`locks`] show what is running. [`read_back`] looks into the newest snapshots.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -13,7 +13,8 @@ use gjallarhorn_service::{Failure, FailureKind, lock};
 use jiff::Timestamp;
 
 use super::store::{Entry, Store};
-use super::{Open as _, Source};
+use super::{Open as _, Paths, Source};
+use crate::model::read_back::{ReadBack, Wanted};
 use crate::model::{Backup, Gone, Outcome, Reading};
 use crate::parse::restic::{Id, Key, KeyFile, Snapshot, file};
 
@@ -25,6 +26,7 @@ mod items;
 mod locks;
 mod memory;
 mod paths;
+mod read_back;
 mod replaced;
 mod snapshots;
 mod tags;
@@ -33,6 +35,7 @@ mod tests;
 
 pub use config::Config;
 use locks::Locks;
+use read_back::{Opened, Reader};
 use snapshots::Snapshots;
 
 /// More files are not listed.
@@ -71,6 +74,10 @@ struct Restic {
     /// Snapshots that could not be read, and are in the log.
     reported: BTreeSet<Id>,
     locks: Locks,
+    reader: Reader,
+    /// What the next reading looks for, and what the last one found.
+    wanted: Option<Wanted>,
+    found: Option<ReadBack>,
 }
 
 impl Source for Restic {
@@ -88,11 +95,19 @@ impl Source for Restic {
         let has_locks = locks.is_some();
         self.locks.read(locks.unwrap_or_default(), self.store.as_mut(), self.key.as_ref());
         let reading = match unreadable {
-            Some(_) => items::reading(self.snapshots.in_order(), &self.config, &self.locks, now)?,
+            Some(_) => self.by_snapshots(&listed, now)?,
             None => by_file_times(&listed, now)?,
         };
         let stale_locks = has_locks.then(|| self.locks.stale(now));
         Ok(Reading { unreadable, stale_locks, free_bytes: self.store.free_bytes(), ..reading })
+    }
+
+    fn look_for(&mut self, wanted: &dyn Fn() -> Wanted) {
+        self.wanted = self.config.password_file.is_some().then(wanted);
+    }
+
+    fn take_read_back(&mut self) -> Option<ReadBack> {
+        self.found.take()
     }
 }
 
@@ -112,8 +127,11 @@ fn by_file_times(listed: &Listed, now: Timestamp) -> Result<Reading, Failure> {
 }
 
 impl Restic {
-    fn new(config: Config, store: Box<dyn Store>) -> Restic {
+    fn new(config: Config, store: Box<dyn Store>, paths: &Paths) -> Restic {
         Restic {
+            reader: Reader::new(&config, paths),
+            wanted: None,
+            found: None,
             config,
             store,
             key: None,
@@ -122,6 +140,18 @@ impl Restic {
             reported: BTreeSet::new(),
             locks: Locks::default(),
         }
+    }
+
+    fn by_snapshots(&mut self, listed: &Listed, now: Timestamp) -> Result<Reading, Failure> {
+        let all = self.snapshots.in_order();
+        let chosen: Vec<_> = all.iter().filter(|stored| self.config.wants(&stored.origin)).collect();
+        let grouped = grouping::group(&chosen, self.config.group_by)?;
+        if let Some((wanted, key)) = self.wanted.take().zip(self.key.as_ref()) {
+            let good = items::good_ones(grouped.groups.iter().chain(&grouped.extra), now);
+            self.found =
+                Some(self.reader.update(Opened { store: self.store.as_mut(), key, listed }, &good, &wanted, now));
+        }
+        Ok(items::reading(all, grouped, &self.config, &self.locks, &self.reader.proofs, now))
     }
 
     /// An empty list is believed only of a repository: the folder of a disk that is not mounted is empty too.

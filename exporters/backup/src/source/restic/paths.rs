@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 
 use super::hosts;
+use super::read_back::Proofs;
 use super::replaced::{Holds, holds};
 use super::snapshots::{Series, Stored};
 use crate::model::{Content, Folders, Held, Storage};
@@ -15,7 +16,7 @@ use crate::parse::restic::group::root_of;
 /// A path is backed up regularly after so many snapshots.
 const REGULAR: usize = 3;
 /// With more paths, restic is given a list of files, which come and go.
-const MOST_PATHS: usize = 50;
+pub(super) const MOST_PATHS: usize = 50;
 /// Older sets of paths and excludes are left out of the contents.
 const MOST_CONTENTS: usize = 20;
 /// A job that runs every hour may rest at night.
@@ -32,7 +33,7 @@ pub(super) struct Regular<'a> {
 }
 
 /// `good` has the good snapshots of an item, oldest first.
-pub(super) fn regular<'a>(good: &[&'a Stored]) -> Regular<'a> {
+pub(super) fn regular<'a>(good: &[&'a Stored], proofs: &Proofs) -> Regular<'a> {
     let mut regular = Regular::default();
     let Some(newest) = good.last().filter(|_| good.iter().all(|stored| stored.origin.paths.len() <= MOST_PATHS)) else {
         return regular;
@@ -54,9 +55,9 @@ pub(super) fn regular<'a>(good: &[&'a Stored]) -> Regular<'a> {
         }
         let is_above = |stored: &&Stored| root_of(path, &stored.origin.paths).is_some_and(|root| root != *path);
         let above: Series = good.iter().copied().filter(is_above).collect();
-        match holds(series, std::slice::from_ref(path), &above, 0) {
+        match holds(series, std::slice::from_ref(path), &above, proofs) {
             Holds::Yes => {}
-            // The snapshot that showed it was removed. The path is in neither list, and the model keeps what it knew.
+            // Nothing shows it. The path is in neither list, and the model keeps what it knew.
             Holds::Maybe if last.size().is_some() => {}
             _ => regular.missing.push((path, last)),
         }
@@ -117,13 +118,20 @@ pub(super) fn take_turns(good: &[&Stored]) -> bool {
         || returns(recent.map(|stored| (&*stored.origin.host, &*stored.origin.paths)).collect())
 }
 
-/// The folders in the newest snapshot of each set of host, paths and excludes.
-pub(super) fn contents(good: &[&Stored], storage: &Storage) -> Vec<Content> {
+/// The good snapshots of one set of host, paths and excludes.
+pub(super) struct Job<'a> {
+    pub(super) series: Series<'a>,
+    pub(super) newest: &'a Stored,
+    /// Whether it still runs, as far as the other snapshots of its item show.
+    is_current: bool,
+}
+
+/// The jobs of an item, the most recent first.
+pub(super) fn jobs<'a>(good: &[&'a Stored]) -> Vec<Job<'a>> {
     let Some(newest) = good.last() else { return Vec::new() };
     let (mut seen, mut later) = (BTreeSet::new(), BTreeSet::new());
-    let folders = good.iter().rev().filter(|stored| !stored.origin.is_stream);
-    let lasts = folders.filter(|stored| seen.insert(job_of(stored)));
-    let mut contents = Vec::new();
+    let lasts = good.iter().rev().filter(|stored| seen.insert(job_of(stored)));
+    let mut jobs = Vec::new();
     for last in lasts.take(MOST_CONTENTS) {
         let origin = &last.origin;
         let job: Series = good.iter().copied().filter(|stored| job_of(stored) == job_of(last)).collect();
@@ -133,14 +141,32 @@ pub(super) fn contents(good: &[&Stored], storage: &Storage) -> Vec<Content> {
         let others = good.iter().filter(|stored| stored.started > job[0].started && stored.started < last.started);
         let takes_turns = others.count() + 2 > job.len() && job.len() > 1;
         let is_current = (!is_superseded || takes_turns) && is_in_time(&job, newest.started);
-        let paths: Vec<String> = origin.paths.iter().filter(|path| path.starts_with('/')).cloned().collect();
-        if !paths.is_empty() {
-            let (host, excludes) = (origin.host.to_string(), origin.excludes());
-            let held = Held::Folders(Folders { host, paths, excludes, crosses_mounts: None, size: last.size() });
-            contents.push(Content { held, time: last.started, is_current, storage: storage.clone() });
-        }
+        jobs.push(Job { series: job, newest: last, is_current });
     }
-    contents
+    jobs
+}
+
+/// The folders of each job, with the time of its newest snapshot that was read back, or else of its newest.
+pub(super) fn contents(good: &[&Stored], storage: &Storage, proofs: &Proofs) -> Vec<Content> {
+    let content = |Job { series, newest, is_current }| {
+        let time = proofs.newest(&series).map_or(newest, |(read, _)| read).started;
+        Some(Content { held: Held::Folders(folders(newest)?), time, is_current, storage: storage.clone() })
+    };
+    jobs(good).into_iter().filter_map(content).collect()
+}
+
+/// `None` if the snapshot is of a pipe, or has no absolute path.
+pub(super) fn folders(stored: &Stored) -> Option<Folders> {
+    let origin = &stored.origin;
+    let paths: Vec<String> = origin.paths.iter().filter(|path| path.starts_with('/')).cloned().collect();
+    let (host, excludes) = (origin.host.to_string(), origin.excludes());
+    (!paths.is_empty() && !origin.is_stream).then(|| Folders {
+        host,
+        paths,
+        excludes,
+        crosses_mounts: None,
+        size: stored.size(),
+    })
 }
 
 fn job_of(stored: &Stored) -> (&str, &[String], &[String]) {

@@ -28,7 +28,7 @@ pub(super) struct Origin {
 #[derive(Debug)]
 pub(super) struct Stored {
     /// As [`Id::short`].
-    id: u64,
+    pub(super) id: u64,
     /// The same of its parent; `FIRST` or `UNKNOWN`.
     parent: u64,
     pub(super) started: Timestamp,

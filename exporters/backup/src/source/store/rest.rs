@@ -10,7 +10,7 @@ use serde::Deserialize;
 use super::access::Access;
 use super::address::RestAddress;
 use super::http::{Http, REDIRECT};
-use super::{Entry, Store, within};
+use super::{Entry, Store, range, ranged, within};
 
 /// Version 2 of the list format has names and sizes. There is no format with times.
 const LIST: &str = "application/vnd.x.restic.rest.v2";
@@ -37,15 +37,17 @@ impl Rest {
         Rest { address, access, http }
     }
 
-    fn request(&mut self, doing: &'static str, path: &str) -> Result<Response, Failure> {
+    fn request(&mut self, doing: &'static str, path: &str, range: Option<&str>) -> Result<Response, Failure> {
         let url = format!("{}{}", self.address.url, encoded_path(path));
         let failed = |kind| Failure::new(kind, doing, format!("rest:{url}"));
         let mut headers = vec![("accept", LIST)];
         let authorization = self.authorization()?;
         headers.extend(authorization.as_deref().map(|value| ("authorization", value)));
+        headers.extend(range.map(|range| ("range", range)));
         let response = self.http.get(&url, &headers, failed)?;
         match response.status {
             200 => Ok(response),
+            206 | 416 if range.is_some() => Ok(response),
             404 => Err(failed(FailureKind::Absent)),
             401 | 403 => Err(failed(FailureKind::Denied).because(
                 "the user or the password is wrong; they are the lines `RESTIC_REST_USERNAME=…` and \
@@ -70,10 +72,10 @@ impl Rest {
 
 impl Store for Rest {
     fn list(&mut self, folder: &str, limit: usize) -> Result<Vec<Entry>, Failure> {
-        let response = match self.request("list", &format!("{folder}/")) {
+        let response = match self.request("list", &format!("{folder}/"), None) {
             // If `config` is missing too, there is no repository here, perhaps because its disk is not mounted.
             Err(failure) if failure.kind == FailureKind::Absent => {
-                return self.request("find", "config").map(|_| Vec::new());
+                return self.request("find", "config", None).map(|_| Vec::new());
             }
             response => response?,
         };
@@ -89,8 +91,20 @@ impl Store for Rest {
     }
 
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure> {
-        let response = self.request("read", name)?;
+        let response = self.request("read", name, None)?;
         within(response, limit, &format!("rest:{}{name}", self.address.url))
+    }
+
+    /// The server hides the folders below `data`.
+    fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
+        let pack = name.strip_prefix("data/").and_then(|rest| rest.split_once('/'));
+        let name = pack.map_or_else(|| name.to_owned(), |(_, pack)| format!("data/{pack}"));
+        let response = self.request("read", &name, Some(&range(offset, length)))?;
+        ranged(response, offset, length, &format!("rest:{}{name}", self.address.url))
+    }
+
+    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
+        self.list("data", limit)
     }
 }
 

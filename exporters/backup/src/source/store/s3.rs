@@ -12,7 +12,7 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp};
 use super::access::{Access, Credentials};
 use super::address::S3Address;
 use super::http::Http;
-use super::{Entry, Store, within};
+use super::{Entry, Store, range, ranged, within};
 use crate::parse::s3::{self as parse, Page};
 
 mod advice;
@@ -90,13 +90,20 @@ impl S3 {
         let given = parameters.iter().filter(|(_, value)| !value.is_empty());
         let query: Vec<String> = given.map(|(name, value)| format!("{name}={}", encoded(value))).collect();
         let what = self.location(selection.prefix);
-        let response = self.request("list", &what, "", &query.join("&"))?;
+        let response = self.request("list", &what, "", &query.join("&"), None)?;
         let page = parse::page(std::str::from_utf8(&response.body).unwrap_or_default());
         page.map_err(|error| Failure::new(FailureKind::Malformed, "list", what).because(error))
     }
 
     /// Sends a GET request for an object, or for the bucket if `key` is empty. `query` must be sorted by name.
-    fn request(&mut self, doing: &'static str, what: &str, key: &str, query: &str) -> Result<Response, Failure> {
+    fn request(
+        &mut self,
+        doing: &'static str,
+        what: &str,
+        key: &str,
+        query: &str,
+        range: Option<&str>,
+    ) -> Result<Response, Failure> {
         let credentials = self.access.credentials()?;
         let default = credentials.as_ref().and_then(|credentials| credentials.find("AWS_DEFAULT_REGION"));
         let default = default.as_ref().map(Secret::reveal).filter(|region| parse::is_identifier(region));
@@ -106,10 +113,11 @@ impl S3 {
         let now = jiff::Timestamp::try_from(UNIX_EPOCH + Timestamp::now().unix).unwrap_or_default();
         let get = GetRequest { host, path: &path, query, region: &region };
         let headers = credentials.as_ref().map(keys).transpose()?.map(|keys| sign(get, &keys, now)).unwrap_or_default();
-        let headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (*name, value.as_str())).collect();
+        let mut headers: Vec<(&str, &str)> = headers.iter().map(|(name, value)| (*name, value.as_str())).collect();
+        headers.extend(range.map(|range| ("range", range)));
         let failed = |kind| Failure::new(kind, doing, what);
         let response = self.http.get(&format!("{server}{path}?{query}"), &headers, failed)?;
-        if response.status == 200 {
+        if response.status == 200 || (range.is_some() && [206, 416].contains(&response.status)) {
             return Ok(response);
         }
         let (kind, advice) = advice(&response, &self.address);
@@ -141,8 +149,23 @@ impl Store for S3 {
     fn get(&mut self, name: &str, limit: usize) -> Result<Vec<u8>, Failure> {
         let key = format!("{}{name}", self.address.prefix);
         let what = self.location(&key);
-        let response = self.request("read", &what, &key, "")?;
+        let response = self.request("read", &what, &key, "", None)?;
         within(response, limit, &what)
+    }
+
+    fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
+        let key = format!("{}{name}", self.address.prefix);
+        let what = self.location(&key);
+        let response = self.request("read", &what, &key, "", Some(&range(offset, length)))?;
+        ranged(response, offset, length, &what)
+    }
+
+    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
+        let mut packs = self.objects("data/", "", limit)?;
+        for pack in &mut packs {
+            pack.name.drain(..pack.name.rfind('/').map_or(0, |slash| slash + 1));
+        }
+        Ok(packs)
     }
 }
 

@@ -41,7 +41,9 @@ impl Watched {
 
     /// Reads the repository as after a restart with these keys.
     pub(super) fn read(&mut self, keys: &str) -> Reading {
-        let reading = source(&self.memory, &self.folder, keys).read(at(NOW)).unwrap();
+        let mut source = source(&self.memory, &self.folder, keys);
+        source.look_for(&Wanted::default);
+        let reading = source.read(at(NOW)).unwrap();
         let plan = Plan {
             schedule: None,
             default: Schedule::Every(Duration::from_secs(86_400)),
@@ -60,7 +62,7 @@ impl Watched {
         self.state.watched().filter(|(_, record)| record.deadline < at(NOW).as_second()).map(|(name, _)| name).collect()
     }
 
-    fn missing(&self) -> Vec<&str> {
+    pub(super) fn missing(&self) -> Vec<&str> {
         let parts = self.state.watched().flat_map(|(_, record)| record.parts.states());
         parts.filter(|(.., state)| *state != PartState::Present).map(|(name, ..)| name).collect()
     }

@@ -15,6 +15,8 @@ use crate::parse::restic::testing::{KEY, OTHER_KEY, encrypt, key_file};
 use crate::source::Method;
 
 mod jobs;
+mod packs;
+mod reading_back;
 mod replacing;
 
 /// A repository in memory, with the requests that S3 needs. Clones share it.
@@ -27,6 +29,8 @@ struct Content {
     /// What is answered instead of a file.
     failing: BTreeMap<String, FailureKind>,
     requests: Vec<String>,
+    /// A file that is deleted right after the index is listed.
+    pruned: Option<String>,
 }
 
 /// The only request of a reading that finds nothing new.
@@ -47,6 +51,9 @@ impl Store for Memory {
         let mut content = lock(&self.0);
         content.requests.push(format!("LIST {folder}"));
         let files = content.folder(folder);
+        if let Some(name) = content.pruned.take_if(|_| folder == "index") {
+            content.files.remove(&name);
+        }
         assert!(files.len() <= limit);
         Ok(files)
     }
@@ -66,6 +73,18 @@ impl Store for Memory {
         let file = content.files.get(name).ok_or_else(|| Failure::new(FailureKind::Absent, "read", name))?;
         assert!(file.0.len() <= limit);
         Ok(file.0.clone())
+    }
+
+    fn get_range(&mut self, name: &str, offset: u64, length: usize) -> Result<Vec<u8>, Failure> {
+        Ok(self.get(name, usize::MAX)?.into_iter().skip(offset.try_into().unwrap()).take(length).collect())
+    }
+
+    fn packs(&mut self, limit: usize) -> Result<Vec<Entry>, Failure> {
+        Ok(self
+            .list("data", limit)?
+            .into_iter()
+            .map(|pack| Entry { name: pack.name[3..].to_owned(), ..pack })
+            .collect())
     }
 }
 
@@ -117,7 +136,11 @@ fn source(memory: &Memory, folder: &TempDir, keys: &str) -> Restic {
     std::fs::write(&password, "right\n").unwrap();
     std::fs::set_permissions(&password, std::fs::Permissions::from_mode(0o600)).unwrap();
     let config = format!("repository: /srv/restic\npassword-file: {}\n{keys}", password.display());
-    Restic::new(parse("restic", &config).unwrap(), Box::new(memory.clone()))
+    Restic::new(parse("restic", &config).unwrap(), Box::new(memory.clone()), &paths(folder.path()))
+}
+
+fn paths(folder: &Path) -> Paths {
+    Paths { root: folder.to_owned(), state: folder.join("state"), target: "r".to_owned() }
 }
 
 fn names(reading: &Reading) -> Vec<&str> {
@@ -292,7 +315,7 @@ fn without_a_password_there_are_the_times_of_files() {
     memory.snapshot("2026-12-15T02:00:00Z", "pi", &["/home"]);
     let config: Config = parse("restic", "repository: /srv/restic").unwrap();
     assert_eq!(config.method(), Method::FileTime);
-    let mut source = Restic::new(config, Box::new(memory.clone()));
+    let mut source = Restic::new(config, Box::new(memory.clone()), &paths("/nowhere".as_ref()));
     let reading = source.read(at(NOW)).unwrap();
     assert_eq!(reading.items[""].backups, vec![Backup::new(at("2026-12-18T03:00:00Z"), Outcome::Ok); 2]);
     assert_eq!((reading.unreadable, reading.stale_locks), (None, Some(0)));
@@ -317,7 +340,7 @@ fn an_empty_password_file_opens_a_repository_without_a_password() {
         let memory = Memory::new(&KEY, password);
         memory.snapshot("2026-12-15T02:00:00Z", "odin", &["/home"]);
         let config = parse("restic", "repository: /srv/restic\npassword-file: /dev/null").unwrap();
-        let read = Restic::new(config, Box::new(memory)).read(at(NOW));
+        let read = Restic::new(config, Box::new(memory), &paths("/nowhere".as_ref())).read(at(NOW));
         assert_eq!(read.is_ok(), opens);
         assert!(opens || text(read).ends_with("the password in /dev/null, which is empty"));
     }

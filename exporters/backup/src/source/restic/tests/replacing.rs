@@ -9,66 +9,55 @@ const PHOTOS: &str = "odin:/srv/photos";
 /// A job for 100 MB of photos that ended ten days ago.
 fn with_photos() -> Watched {
     let watched = Watched::new();
-    watched.nightly(10..13, &json!({"paths": ["/srv/photos"]}));
+    watched.nightly(10..13, &json!({"paths": ["/srv/photos"], "tree": watched.memory.tree(&["srv/photos/cat"])}));
     watched
-}
-
-fn id(name: &str) -> &str {
-    name.trim_start_matches("snapshots/")
 }
 
 #[test]
 fn a_job_is_replaced_only_by_one_that_is_known_to_hold_its_data() {
-    for (newer, is_replaced) in [
-        (json!({"size": 600_000_000, "added": 500_000_000}), true),
-        (json!({"paths": ["/etc", "/srv/photos"], "summary": null}), true),
-        (json!({"size": 600_000_000, "added": 500_000_000, "excludes": ["*.tmp"]}), true),
-        (json!({"size": 600_000_000, "added": 500_000_000, "excludes": ["/srv/photos"]}), false),
-        (json!({"size": 600_000_000, "added": 500_000_000, "hostname": "pi"}), false),
-        // With `--one-file-system` or `--exclude-file`: all that it has is new.
-        (json!({"size": 500_000_000, "added": 500_000_000}), false),
-        (json!({"size": 50_000_000}), false),
-        (json!({"size": 0}), false),
-        (json!({"summary": null}), false),
-        (json!({"paths": ["/srv/photos/2026"]}), false),
+    for (mut newer, file, is_replaced) in [
+        (json!({}), "srv/photos/cat", true),
+        (json!({"summary": null}), "srv/photos/cat", true),
+        (json!({"paths": ["/etc", "/srv/photos"]}), "srv/photos/cat", true),
+        (json!({"paths": ["/etc", "/srv/photos"]}), "etc/fstab", false),
+        (json!({"hostname": "pi"}), "srv/photos/cat", false),
+        (json!({}), "srv/film", false),
+        (json!({}), "srv/photos/.nobackup", false),
+        (json!({"size": 40_000_000}), "srv/photos/cat", false),
+        (json!({"paths": ["/srv/photos/2026"]}), "srv/photos/2026/cat", false),
     ] {
         let mut watched = with_photos();
+        newer["tree"] = json!(watched.memory.tree(&[file]));
         watched.add(1, &newer);
-        assert_eq!(watched.read("").replaced.contains(PHOTOS), is_replaced, "{newer}");
-        assert_eq!(watched.overdue().contains(&PHOTOS), !is_replaced, "{newer}");
+        assert_eq!(watched.read("").replaced.contains(PHOTOS), is_replaced, "{newer} {file}");
+        assert_eq!(watched.overdue().contains(&PHOTOS), !is_replaced, "{newer} {file}");
     }
 }
 
 #[test]
-fn the_data_of_another_old_job_is_not_taken_for_that_of_this_one() {
-    let mut watched = with_photos();
-    watched.nightly(10..13, &json!({"paths": ["/srv/music"]}));
-    watched.add(48, &json!({"size": 600_000_000, "added": 500_000_000}));
-    watched.add(1, &json!({"paths": ["/etc", "/srv"], "size": 600_000_000}));
-    assert_eq!(names(&watched.read("")), ["odin:/etc,/srv", "odin:/srv/music", PHOTOS]);
-    assert!(watched.read("").notes[1].starts_with("odin:/srv/photos is not in the newer backups of odin:/srv,"));
-}
-
-#[test]
-fn a_running_job_that_takes_the_data_over_replaces_the_old_one() {
-    for (added, is_replaced) in [(0, true), (100_000_000, false)] {
+fn what_was_found_stays_when_the_folder_is_deleted_or_cannot_be_read() {
+    for (file, overdue) in [("srv/photos/cat", &[][..]), ("srv/film", &[PHOTOS])] {
         let mut watched = with_photos();
-        let before = watched.add(300, &json!({"size": 500_000_000, "added": 500_000_000}));
-        watched.add(1, &json!({"size": 600_000_000, "added": added, "parent": id(&before)}));
-        assert_eq!(watched.read("").replaced.contains(PHOTOS), is_replaced);
+        watched.add(20, &json!({"tree": watched.memory.tree(&[file])}));
+        watched.read("");
+        watched.add(1, &json!({"tree": watched.memory.tree(&["srv/film"])}));
+        for keys in ["", "read-back-per-day: 0"] {
+            watched.read(keys);
+            assert_eq!(watched.overdue(), overdue);
+        }
     }
 }
 
 #[test]
-fn what_was_found_stays_when_the_snapshot_that_showed_it_is_removed() {
-    for (added, overdue) in [(500_000_000, &[][..]), (600_000_000, &[PHOTOS])] {
-        let mut watched = with_photos();
-        let first = watched.add(200, &json!({"size": 600_000_000, "added": added}));
-        watched.add(1, &json!({"size": 600_000_000, "parent": id(&first)}));
-        watched.read("");
-        watched.memory.remove(&first);
-        watched.read("");
-        assert_eq!(watched.overdue(), overdue);
+fn one_of_two_paths_that_becomes_empty_is_a_missing_part() {
+    for keys in ["", "group-by: host"] {
+        let mut watched = Watched::new();
+        let (both, one) = (&["etc/fstab", "srv/film"][..], &["etc/fstab"][..]);
+        for (hours, files, missing) in [(4, both, &[][..]), (3, one, &["/srv"]), (2, one, &["/srv"]), (1, both, &[])] {
+            watched.add(hours, &json!({"paths": ["/etc", "/never", "/srv"], "tree": watched.memory.tree(files)}));
+            watched.read(keys);
+            assert_eq!(watched.missing(), missing, "{keys} {hours}");
+        }
     }
 }
 

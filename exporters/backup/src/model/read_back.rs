@@ -1,0 +1,92 @@
+//! What a source is asked to find in its backups, and what it found by reading them back.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use gjallarhorn_metrics::label_values;
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::content::Folders;
+
+/// The folders of the claims and datasets that need a backup.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Wanted {
+    /// The name of this machine.
+    pub(crate) host: String,
+    pub(crate) folders: Vec<WantedFolder>,
+    /// Folders of this machine that are no part of the folder above them: mount points, and data that needs no backup.
+    pub(crate) boundaries: BTreeSet<String>,
+}
+
+/// The folder of a claim or dataset.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct WantedFolder {
+    /// `None` if it may be on any host.
+    pub(crate) host: Option<String>,
+    pub(crate) path: String,
+    pub(crate) created: Timestamp,
+    /// The bytes of a dataset before compression.
+    pub(crate) size: Option<u64>,
+}
+
+/// What a snapshot has of a folder. The best comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Presence {
+    /// Every file that the original had.
+    Whole,
+    /// Files with data. None is known to be missing, but not all were compared with the original.
+    Stored,
+    /// Some files are missing, or may be.
+    Part,
+    /// It was not read.
+    Unread,
+    /// Something that a restore of it needs is damaged or gone.
+    Damaged,
+    /// Nothing, or next to nothing.
+    Missing,
+}
+
+label_values! {
+    /// Whether the newest backups of a target were read back, or why not.
+    #[derive(Default)]
+    pub(crate) enum Progress {
+        /// They were.
+        #[default]
+        Done = "done",
+        /// Another repository is being read, or this one was changing.
+        Waiting = "waiting",
+        /// The bytes for today are used up, or are too few for the index.
+        Limit = "limit",
+        /// The exporter may not read the data.
+        Denied = "denied",
+        /// The store did not answer, or the repository is too large.
+        Failed = "failed",
+        /// The configuration allows no bytes.
+        Off = "off",
+    }
+}
+
+/// What a source found by reading its backups back.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct ReadBack {
+    pub(crate) progress: Progress,
+    /// Why it is not done, and what helps.
+    pub(crate) obstacle: Option<String>,
+    /// What is damaged, in words; `None` until that is known.
+    pub(crate) damage: Option<Vec<String>>,
+    /// What counts against the limit of today.
+    pub(crate) bytes_today: u64,
+    /// When a sample of each item was last intact, in seconds since 1970.
+    pub(crate) sampled: BTreeMap<String, i64>,
+    /// What the contents of the reading have of the wanted folders, by their paths.
+    pub(crate) contents: Vec<(Folders, BTreeMap<String, Presence>)>,
+}
+
+impl ReadBack {
+    pub(crate) fn is_damaged(&self) -> Option<bool> {
+        self.damage.as_ref().map(|damage| !damage.is_empty())
+    }
+}

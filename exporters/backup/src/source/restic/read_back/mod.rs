@@ -1,0 +1,189 @@
+//! Reading back: whether the newest snapshots have each claim, dataset and path, and whether a sample of their files is intact.
+//!
+//! This file decides when. [`subject`] says what is looked for, [`examine`] does it, and [`proof`] keeps the result.
+
+use gjallarhorn_service::FailureKind;
+use gjallarhorn_service::failure::chain;
+use gjallarhorn_service::state::StateFile;
+use gjallarhorn_service::text::bytes;
+use jiff::Timestamp;
+
+use super::snapshots::Groups;
+use super::{Config, Listed, paths};
+use crate::memory;
+use crate::model::read_back::{Presence, Progress, ReadBack, Wanted};
+use crate::parse::restic::{Id, Key};
+use crate::source::store::Store;
+use crate::source::{Open as _, Paths};
+
+mod catalog;
+mod examine;
+mod locate;
+mod meter;
+mod original;
+mod proof;
+mod repository;
+mod subject;
+mod turn;
+mod walk;
+
+use examine::Examination;
+use meter::{Meter, Stop};
+pub(super) use proof::Proofs;
+use subject::{Links, Subject};
+use turn::Turn;
+
+/// Seconds until a read-back that failed or found damage is repeated. They double each time.
+const FIRST_PAUSE: i64 = 600;
+const LONGEST_PAUSE: i64 = 4 * 3600;
+
+/// Reads one repository back.
+pub(super) struct Reader {
+    file: StateFile,
+    location: String,
+    is_server: bool,
+    per_day: u64,
+    links: Links,
+    pub(super) proofs: Proofs,
+    /// What the file holds; `None` until it was read.
+    stored: Option<Proofs>,
+    /// Why the last attempt had no result.
+    obstacle: Option<(Progress, String)>,
+    /// From when until when it is not repeated, in seconds since 1970.
+    pause: std::ops::Range<i64>,
+}
+
+/// An open repository, and the files of its snapshots.
+pub(super) struct Opened<'a> {
+    pub(super) store: &'a mut dyn Store,
+    pub(super) key: &'a Key,
+    pub(super) listed: &'a Listed<'a>,
+}
+
+impl Reader {
+    pub(super) fn new(config: &Config, paths: &Paths) -> Reader {
+        Reader {
+            file: memory::read_back_file(&paths.state, &paths.target),
+            location: config.location(),
+            is_server: config.is_on_server(),
+            per_day: config.read_back_per_day(),
+            links: Links::new(&paths.root),
+            proofs: Proofs::default(),
+            stored: None,
+            obstacle: None,
+            pause: 0..0,
+        }
+    }
+
+    /// Reads back what is due, and returns all that is known. `good` has the good snapshots of each item.
+    pub(super) fn update(
+        &mut self,
+        opened: Opened<'_>,
+        good: &Groups<'_>,
+        wanted: &Wanted,
+        now: Timestamp,
+    ) -> ReadBack {
+        if self.per_day == 0 {
+            let obstacle = Some("`read-back-per-day` is 0".to_owned());
+            return ReadBack { progress: Progress::Off, obstacle, ..ReadBack::default() };
+        }
+        if self.stored.is_none() {
+            self.load();
+        }
+        let (mut subjects, now) = (subject::all(good, wanted, &mut self.links), now.as_second());
+        self.proofs.tidy(&subjects, now);
+        let is_due = subjects.iter().any(|subject| self.proofs.is_due(subject, now));
+        if !is_due && !self.proofs.has_damage() {
+            self.obstacle = None;
+        } else if !self.pause.contains(&now) || (is_due && self.obstacle.is_none()) {
+            self.links.forget();
+            subjects = subject::all(good, wanted, &mut self.links);
+            let outcome = self.examine(opened, &subjects, wanted, now);
+            self.conclude(outcome, now);
+            self.proofs.tidy(&subjects, now);
+        }
+        self.store();
+        self.report(&subjects)
+    }
+
+    fn examine(&mut self, opened: Opened<'_>, subjects: &[Subject<'_>], wanted: &Wanted, now: i64) -> Result<(), Stop> {
+        let _turn = Turn::take().ok_or(Stop::Later)?;
+        let Opened { store, key, listed } = opened;
+        let mut meter = Meter::new(store, self.is_server, self.per_day.saturating_sub(self.proofs.bytes));
+        let boundaries = wanted.boundaries.iter().map(|path| self.links.place(path)).collect();
+        let (examination, known) =
+            (Examination { key, listed, boundaries, per_day: self.per_day, now }, self.proofs.damage.clone());
+        let outcome = examination.run(&mut meter, subjects, &mut self.proofs);
+        self.proofs.bytes = self.proofs.bytes.saturating_add(meter.used);
+        for damage in self.proofs.damage.iter().flatten().filter(|new| !known.iter().flatten().any(|old| old == *new)) {
+            tracing::warn!(repository = self.location, damage, "reading back found damage");
+        }
+        outcome
+    }
+
+    /// Notes why an attempt had no result, and when the next one may be.
+    fn conclude(&mut self, outcome: Result<(), Stop>, now: i64) {
+        let longer = (2 * (self.pause.end - self.pause.start)).clamp(FIRST_PAUSE, LONGEST_PAUSE);
+        let (pause, obstacle) = match outcome {
+            Ok(()) => (if self.proofs.has_damage() { longer } else { 0 }, None),
+            Err(Stop::Later) => {
+                (0, Some((Progress::Waiting, "the repository is changing, or another one is being read".to_owned())))
+            }
+            Err(Stop::Limit(needed)) => {
+                let limit = bytes(self.per_day);
+                let why = if needed > self.per_day {
+                    format!("it needs more than {}; raise `read-back-per-day` from {limit}", bytes(needed))
+                } else {
+                    format!("too little is left of {limit} (`read-back-per-day`); it goes on at 00:00 UTC")
+                };
+                (86_400 - now % 86_400, Some((Progress::Limit, why)))
+            }
+            Err(Stop::Failed(failure)) if failure.kind == FailureKind::Denied => {
+                // This does not pass by itself, so earlier snapshots do not stand in.
+                self.proofs.snapshots.clear();
+                (longer, Some((Progress::Denied, chain(&failure))))
+            }
+            Err(Stop::Failed(failure)) => (longer, Some((Progress::Failed, chain(&failure)))),
+        };
+        (self.pause, self.obstacle) = (now..now + pause, obstacle);
+    }
+
+    fn report(&self, subjects: &[Subject<'_>]) -> ReadBack {
+        let content = |subject: &Subject<'_>| {
+            let proof = self.proofs.newest(&subject.series).map(|(_, proof)| proof);
+            let presence = |path| proof.and_then(|proof| proof.folders.get(path)).copied().unwrap_or(Presence::Unread);
+            let folders =
+                subject.folders.iter().map(|folder| (folder.wanted.path.clone(), presence(&folder.wanted.path)));
+            Some((paths::folders(subject.newest)?, folders.collect()))
+        };
+        let (progress, obstacle) = self.obstacle.clone().unzip();
+        ReadBack {
+            progress: progress.unwrap_or_default(),
+            obstacle,
+            damage: self.proofs.damage.clone(),
+            bytes_today: self.proofs.bytes,
+            sampled: self.proofs.sampled.clone(),
+            contents: subjects.iter().filter(|subject| !subject.folders.is_empty()).filter_map(content).collect(),
+        }
+    }
+
+    /// Without the file, everything is read again.
+    fn load(&mut self) {
+        let repository = Id::of(self.location.as_bytes()).short();
+        let loaded = self.file.load_or_default::<Proofs>("read-back").ok();
+        let loaded = loaded.filter(|proofs| proofs.repository == repository);
+        self.proofs = loaded.unwrap_or_else(|| Proofs { repository, ..Proofs::default() });
+        self.stored = Some(self.proofs.clone());
+    }
+
+    fn store(&mut self) {
+        if self.stored.as_ref() != Some(&self.proofs)
+            && let Err(failure) = self.file.store(self.stored.insert(self.proofs.clone()))
+        {
+            tracing::warn!(
+                error = chain(&failure),
+                "cannot store what was read back, it is read again after a restart"
+            );
+        }
+    }
+}

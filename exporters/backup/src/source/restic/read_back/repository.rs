@@ -1,0 +1,162 @@
+//! A repository with its index: gives trees, checks chunks, and notes what is damaged.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use gjallarhorn_service::{Failure, FailureKind};
+
+use super::catalog::{Catalog, MOST_TREES};
+use super::meter::{Meter, Stop};
+use crate::parse::restic::blob::Blob;
+use crate::parse::restic::index::{self, Kind};
+use crate::parse::restic::tree::Node;
+use crate::parse::restic::{Id, Key, Unreadable};
+use crate::source::store::Entry;
+
+/// A longer index file or blob is not read. Restic's largest index file is that of one pack with 400,000 tiny files.
+const STORED_LIMIT: u64 = 20 << 20;
+const MOST_INDEX_FILES: usize = 20_000;
+/// Some 1.6 TB. More packs are not compared with the index.
+const MOST_PACKS: usize = 100_000;
+/// More damaged files and blobs are not noted.
+const MOST_DAMAGED: usize = 100;
+
+/// The files in the folder `index`, with their sizes.
+pub(super) type IndexFiles = BTreeMap<Id, u64>;
+
+/// How the reading of a blob has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Loaded {
+    Intact,
+    /// It is not in the index, its pack is gone, or it is not what was written.
+    Damaged,
+    /// It is too large, or has a form that is not known.
+    Skipped,
+}
+
+pub(super) struct Repository<'m, 's> {
+    pub(super) meter: &'m mut Meter<'s>,
+    key: &'m Key,
+    pub(super) catalog: Catalog,
+    /// Index files and packs that are gone, too short or changed.
+    pub(super) damaged_files: BTreeSet<String>,
+    /// Blobs that the index has, and that are not what was written.
+    pub(super) damaged_blobs: BTreeSet<Id>,
+    /// Restic restores nothing while an index file is damaged.
+    has_damaged_index: bool,
+}
+
+pub(super) fn index_files(meter: &mut Meter<'_>) -> Result<IndexFiles, Stop> {
+    Ok(sizes(meter.list(|store| store.list("index", MOST_INDEX_FILES))?).collect())
+}
+
+/// A file that is still being written has another name.
+fn sizes(files: Vec<Entry>) -> impl Iterator<Item = (Id, u64)> {
+    files.into_iter().filter_map(|file| Some((Id::parse(&file.name)?, file.size)))
+}
+
+fn pack_name(pack: Id) -> String {
+    format!("data/{:02x}/{pack}", pack.short() >> 56)
+}
+
+impl<'m, 's> Repository<'m, 's> {
+    /// Reads the index into `catalog`. Its files must be listed before this lists the packs: a backup writes its packs first.
+    pub(super) fn open(
+        meter: &'m mut Meter<'s>,
+        key: &'m Key,
+        files: &IndexFiles,
+        catalog: Catalog,
+    ) -> Result<Self, Stop> {
+        let packs = match meter.list(|store| store.packs(MOST_PACKS)) {
+            Err(Stop::Failed(failure)) if failure.kind == FailureKind::Oversized => None,
+            packs => Some(sizes(packs?).map(|(pack, size)| (pack.short(), size)).collect()),
+        };
+        let (damaged_files, damaged_blobs) = (BTreeSet::new(), BTreeSet::new());
+        let mut repository = Repository { meter, key, catalog, damaged_files, damaged_blobs, has_damaged_index: false };
+        for (file, size) in files {
+            repository.read_index(*file, *size, packs.as_ref())?;
+        }
+        repository.catalog.sort();
+        Ok(repository)
+    }
+
+    fn read_index(&mut self, file: Id, size: u64, packs: Option<&BTreeMap<u64, u64>>) -> Result<(), Stop> {
+        let name = format!("index/{file}");
+        let failed = |kind, why: String| Stop::Failed(Failure::new(kind, "read", name.clone()).because(why));
+        if size > STORED_LIMIT {
+            return Err(failed(FailureKind::Oversized, "`restic repair index` makes smaller files".to_owned()));
+        }
+        let mut stored = self.meter.get(&name, 0, size)?.unwrap_or_default();
+        let Some(content) = self.key.decrypt_in_place(&mut stored) else {
+            self.has_damaged_index = true;
+            self.note(name);
+            return Ok(());
+        };
+        let mut noted = None;
+        let mut add = |pack: Id, entry: index::Entry| {
+            let end = u64::from(entry.offset) + u64::from(entry.length);
+            if packs.is_none_or(|packs| packs.get(&pack.short()) >= Some(&end)) {
+                self.catalog.add(pack, entry);
+            } else if noted.replace(pack) != Some(pack) {
+                self.note(pack_name(pack));
+            }
+        };
+        index::read(content, &mut add).map_err(|error| failed(FailureKind::Malformed, error.to_string()))?;
+        if self.catalog.is_full() {
+            return Err(failed(FailureKind::Oversized, format!("too many packs, or more than {MOST_TREES} trees")));
+        }
+        Ok(())
+    }
+
+    fn note(&mut self, file: String) {
+        if self.damaged_files.len() < MOST_DAMAGED {
+            self.damaged_files.insert(file);
+        }
+    }
+
+    /// Whether a chunk is in a pack that exists, and is not known to be damaged.
+    pub(super) fn has_chunk(&self, chunk: Id) -> bool {
+        self.catalog.has_chunk(chunk) && !self.damaged_blobs.contains(&chunk)
+    }
+
+    /// Hands over the entries of a folder. They count only if it is intact.
+    pub(super) fn tree(&mut self, tree: Id, mut each: impl FnMut(&Self, Node)) -> Result<Loaded, Stop> {
+        self.load(Kind::Tree, tree, |repository, blob| blob.nodes(tree, &mut |node| each(repository, node)))
+    }
+
+    /// Reads a blob, and compares its hash.
+    pub(super) fn verify(&mut self, kind: Kind, id: Id) -> Result<Loaded, Stop> {
+        self.load(kind, id, |_, blob| blob.verify(id))
+    }
+
+    /// One intact copy is enough.
+    fn load(
+        &mut self,
+        kind: Kind,
+        id: Id,
+        mut read: impl FnMut(&Self, Blob<'_>) -> Result<(), Unreadable>,
+    ) -> Result<Loaded, Stop> {
+        if self.has_damaged_index || self.damaged_blobs.contains(&id) {
+            return Ok(Loaded::Damaged);
+        }
+        let places: Vec<_> = self.catalog.places(kind, id).collect();
+        for (pack, place) in &places {
+            if u64::from(place.length) > STORED_LIMIT {
+                return Ok(Loaded::Skipped);
+            }
+            let mut stored =
+                self.meter.get(&pack_name(*pack), place.offset.into(), place.length.into())?.unwrap_or_default();
+            let blob = self.key.decrypt_in_place(&mut stored).map(|bytes| Blob::new(bytes, place.is_compressed));
+            match blob.map(|blob| read(self, blob?)) {
+                Some(Ok(())) => return Ok(Loaded::Intact),
+                // Its authentication code is right, so it was written in this way.
+                Some(Err(Unreadable::Oversized(_) | Unreadable::Malformed(_))) => return Ok(Loaded::Skipped),
+                Some(Err(Unreadable::Damaged | Unreadable::OtherKey)) | None => {}
+            }
+        }
+        for (pack, _) in places {
+            self.note(pack_name(pack));
+            self.damaged_blobs.extend((self.damaged_blobs.len() < MOST_DAMAGED).then_some(id));
+        }
+        Ok(Loaded::Damaged)
+    }
+}
