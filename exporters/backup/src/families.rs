@@ -44,6 +44,8 @@ families! {
     pub PAUSED = gauge "backup_paused" None [target, item];
     /// 1 for each volume or folder that had data in a good backup, with how it is in the newest good one.
     pub PART = gauge "backup_part_state" None [target, item, part, state: PartState::WORDS];
+    /// 1 for each volume that the newest backup failed to copy (Velero).
+    pub PART_FAILED = gauge "backup_part_failed" None [target, item, part];
     /// Since when the schedule or the original of an item is gone. Shown for 30 days; the item has no other series.
     pub REMOVED = gauge "backup_removed_timestamp_seconds" Seconds [target, item];
     /// The last good backup of an item that is not watched any more, or 0: `retired` names it, or it is older than `forget-after`. The
@@ -125,6 +127,12 @@ families! {
     pub DATA_COPY = gauge "backup_data_copy_timestamp_seconds" Seconds [type: DataType::WORDS, data, target, tool: KINDS, place: Location::WORDS];
     /// Bytes in a dataset, or in a claim that is one, before compression.
     pub DATA_SIZE = gauge "backup_data_size_bytes" Bytes [type: DataType::WORDS, data];
+    /// When the last copy of a claim expires, if no new one is expected before. Otherwise 0. No series until Velero has been read.
+    pub DATA_EXPIRY = gauge "backup_data_expiry_timestamp_seconds" Seconds [type: DataType::WORDS, data];
+    /// For a claim that was created anew, while Velero has a Backup of the earlier one: 1 if it has under a quarter of those bytes.
+    pub DATA_RECREATED = gauge "backup_data_recreated_smaller" None [type: DataType::WORDS, data, target];
+    /// The last Backup of that earlier claim, and when its data expires. 0 if Velero does not say it.
+    pub DATA_PREDECESSOR = gauge "backup_data_predecessor_expiry_timestamp_seconds" Seconds [type: DataType::WORDS, data, velero_backup];
 }
 
 #[cfg(test)]

@@ -13,6 +13,8 @@ use crate::model::Record;
 
 /// Layout of the files.
 const VERSION: u32 = 1;
+/// The folder for when backups expire.
+const EXPIRY: &str = "backup-expiry";
 /// Leaves room for the endings of a file's name.
 const LONGEST_NAME: usize = 200;
 /// A folder with more files is not cleaned.
@@ -66,7 +68,7 @@ impl Memory {
 
     /// Removes the files of targets that are not in the configuration any more.
     pub(crate) fn clean(&self) {
-        for folder in [&self.folder, &self.folder.with_file_name(READ_BACK)] {
+        for folder in [&self.folder, &self.folder.with_file_name(READ_BACK), &self.folder.with_file_name(EXPIRY)] {
             let files = bounded::list(folder, MOST_FILES).unwrap_or_default();
             for file in files.iter().filter(|file| file.ends_with(".yaml") && !self.configured.contains(*file)) {
                 warn(StateFile::new(folder, file, VERSION).remove());
@@ -82,6 +84,11 @@ impl Memory {
 /// The file in which the source of a target keeps what it has read back.
 pub(crate) fn read_back_file(state: &Path, target: &str) -> StateFile {
     StateFile::new(&state.join(READ_BACK), &name(target), VERSION)
+}
+
+/// The file in which the source of a target keeps when its backups expire.
+pub(crate) fn expiry_file(state: &Path, target: &str) -> StateFile {
+    StateFile::new(&state.join(EXPIRY), &name(target), VERSION)
 }
 
 fn name(target: &str) -> String {

@@ -95,6 +95,9 @@ impl Class {
                 out.push_some(&family::PAUSED, at, current.map(|state| state.paused));
                 current.iter().for_each(|state| verification(at, state, out));
                 remembered(at, record, out);
+                for part in target.state.volumes.failed.get(item).into_iter().flatten() {
+                    out.push(&family::PART_FAILED, [target.name, item, part], 1_u64);
+                }
             }),
             (Class::Details, None) => out.together(16, |out| {
                 out.push_some(&family::LAST_SUCCESS_START, at, record.last_success_start);

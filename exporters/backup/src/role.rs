@@ -137,14 +137,18 @@ impl Backup {
         if target.kind != "runs" {
             runs::add_verification(&mut reading, &target.history);
         }
+        let volumes = source.volumes();
         let left_out = reading.left_out.clone();
-        let found = self.coverage.as_ref().map(|coverage| (coverage, coverage.find(&target.name, &mut reading)));
+        let found = self.coverage.as_ref().map(|coverage| {
+            (coverage, coverage.find(&target.name, &mut reading).stored_in(coverage.store_of(&target.name, &volumes)))
+        });
         let (before, _) = target.state();
         if reading.is_blank && before.has_backups() {
             let failure = Failure::new(FailureKind::Absent, "find", format!("the backups in {}", target.location));
             return Err(failure.because("there were some, and now there is nothing at all; is the disk mounted?"));
         }
         let mut state = TargetState::clone(&before);
+        state.read_volumes(volumes, &reading, &target.plan, utc(now));
         state.read(reading, &target.plan, utc(now));
         state.read_back = source.take_read_back().map(Arc::new);
         let state = Arc::new(state);

@@ -3,7 +3,8 @@
 use gjallarhorn_host::mounts::Mount;
 use jiff::Timestamp;
 
-use super::disks::{Disks, is_within, mount_of, short};
+use super::disks::{Disks, Naming, is_within, mount_of, short};
+use super::lookup::Places;
 use super::machine::FileSystems;
 use crate::model::coverage::DataType;
 use crate::model::original::{Claim, Dataset, Usage, Volume};
@@ -14,6 +15,7 @@ pub(super) struct Originals<'a> {
     /// The name of this machine.
     pub(super) host: &'a str,
     pub(super) file_systems: &'a FileSystems,
+    pub(super) places: &'a Places,
     /// `None` if they are not known.
     pub(super) claims: Option<&'a [Claim]>,
     pub(super) datasets: &'a [Dataset],
@@ -33,7 +35,12 @@ pub(super) struct Data<'a> {
     pub(super) disks: Disks,
 }
 
-impl Data<'_> {
+impl<'a> Data<'a> {
+    /// That of a claim.
+    pub(super) fn namespace(&self) -> &'a str {
+        self.name.split('/').next().unwrap_or_default()
+    }
+
     pub(super) fn kind(&self) -> DataType {
         if self.claim.is_some() { DataType::Claim } else { DataType::Dataset }
     }
@@ -94,15 +101,20 @@ impl<'a> Originals<'a> {
     }
 
     fn of_claim(self, claim: &'a Claim) -> Data<'a> {
-        let (host, path) = match &claim.volume {
-            Volume::HostPath(path) | Volume::Local(path) => (claim.node.as_deref(), Some(path.as_str())),
-            Volume::Nfs { server, path } => (Some(server.as_str()), Some(path.as_str())),
-            Volume::Dataset(_) | Volume::Other => (claim.node.as_deref(), None),
+        let host = claim.node.as_deref();
+        let (disks, path) = match &claim.volume {
+            Volume::HostPath(path) | Volume::Local(path) => (Disks::of_node(host), Some(path.as_str())),
+            Volume::Nfs { server, path } => {
+                let known = self.places.servers.get(server).cloned();
+                (known.unwrap_or_else(|| Disks::of_server(server, Naming::Unresolved)), Some(path.as_str()))
+            }
+            Volume::Dataset(_) | Volume::Other => (Disks::of_node(host), None),
         };
-        let disks = Disks { host: host.map(short), name: None };
+        let folder =
+            path.filter(|_| self.is_here(disks.host.as_deref())).and_then(|path| self.places.folders.get(path));
         let (name, created) = (&claim.name, claim.created);
         let data = Data { name, created, claim: Some(claim), dataset: None, is_whole: false, path, disks };
-        match (&claim.volume, path.filter(|_| self.is_here(host))) {
+        match (&claim.volume, folder) {
             (Volume::Dataset(name), _) => {
                 // Its name has the id of the claim, so it is the same one whatever the node is called.
                 let dataset = self.datasets.iter().find(|dataset| dataset.name == *name);
@@ -115,12 +127,12 @@ impl<'a> Originals<'a> {
                     ..data
                 }
             }
-            (_, Some(path)) => match self.holder(path) {
+            (_, Some((path, disks))) => match self.holder(path) {
                 Some((point, Some(dataset))) => {
-                    let disks = Disks::of_dataset(host, &dataset.name);
+                    let disks = Disks::of_dataset(Some(self.host), &dataset.name);
                     Data { dataset: Some(dataset), is_whole: is_within(point, path), disks, ..data }
                 }
-                _ => Data { disks: Disks::of_mount(self.host, self.mount(path)), ..data },
+                _ => Data { disks: disks.clone(), ..data },
             },
             _ => data,
         }

@@ -3,11 +3,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::disks::Store;
+use super::disks::{Disks, Store};
 use super::machine::Machine;
 use crate::config::Target;
 use crate::model::read_back::ReadBack;
+use crate::model::volumes::{VolumeCopy, Volumes};
 use crate::model::{Held, PartState, Reading, Record, Storage};
+use crate::source::store::place::storage_at;
 use crate::state::TargetState;
 
 /// What the configuration says of a target, and what it holds.
@@ -22,6 +24,8 @@ pub(super) struct Holder {
     pub(super) replica: Option<String>,
     /// Where the configuration says that its backups are.
     pub(super) store: Option<Store>,
+    /// The day on which data was removed on purpose.
+    pub(super) usual_since: Option<jiff::civil::Date>,
     /// `None` until it was read.
     pub(super) read: Option<Holdings>,
 }
@@ -33,6 +37,11 @@ pub(super) struct Holdings {
     pub(super) contents: Vec<(Held, Version)>,
     /// What its source found in them.
     pub(super) read_back: Option<Arc<ReadBack>>,
+    pub(super) volumes: Arc<Volumes>,
+    /// The namespaces of which it has a volume without a claim, such as one for a dump.
+    pub(super) with_dumps: Vec<String>,
+    /// Where its backups are.
+    pub(super) store: Option<Store>,
     /// The version of what `covers` names.
     pub(super) declared: Option<Version>,
     /// When its newest good backup began, in seconds since 1970.
@@ -53,13 +62,23 @@ pub(super) struct Version {
     /// Whether it is the newest good backup of its item.
     pub(super) is_current: bool,
     pub(super) store: Store,
+    /// What is known of it as a volume of Velero.
+    pub(super) volume: Option<Box<VolumeCopy>>,
 }
 
 /// The contents of a reading with where they are stored, before its backups are judged.
 #[derive(Debug, Default)]
 pub(crate) struct Found {
     contents: Vec<(String, Held, Version)>,
-    folder: Option<(String, Store)>,
+    folder: Option<String>,
+    store: Option<Store>,
+}
+
+impl Found {
+    /// The same for a source that says where its backups are.
+    pub(crate) fn stored_in(self, store: Option<Store>) -> Found {
+        Found { store: store.or(self.store), ..self }
+    }
 }
 
 impl Holder {
@@ -70,6 +89,7 @@ impl Holder {
             covers: target.covers.clone(),
             replica: target.source.replica().map(str::to_owned),
             store: target.is_offsite.then_some(Store::Offsite).or_else(|| target.pool.clone().map(Store::Pool)),
+            usual_since: target.usual_since,
             read: None,
         }
     }
@@ -80,14 +100,33 @@ impl Holder {
         self.read.is_none() && (knows || !self.covers.is_empty())
     }
 
+    /// Where backups are, with what the configuration says of it. Blocks.
+    pub(super) fn store(&self, storage: &Storage, machine: &Machine) -> Store {
+        let known = machine.store(storage, self.location.strip_prefix("namespace "));
+        match self.store.clone() {
+            Some(told) => Store::Told { told: Box::new(told), known: Box::new(known) },
+            None => known,
+        }
+    }
+
+    /// What the configuration of its source says of where its backups are.
+    fn storage(&self) -> Storage {
+        match self.tool {
+            _ if self.location.starts_with('/') => Storage::Folder(self.location.clone()),
+            "zfs" => Storage::Pool(self.replica.as_ref().unwrap_or(&self.location).clone()),
+            "volumesnapshots" => Storage::WithOriginal,
+            "restic" | "s3" => storage_at(&self.location),
+            _ => Storage::Unknown,
+        }
+    }
+
     /// Takes the contents out of a reading. Blocks: it follows the path of the backups.
     pub(super) fn find(&self, reading: &mut Reading, machine: &Machine) -> Found {
         let mut known: Vec<(Storage, Store)> = Vec::new();
         let mut store = |storage: Storage| {
             let found = known.iter().find(|(one, _)| *one == storage).map(|(_, store)| store.clone());
             found.unwrap_or_else(|| {
-                let told = self.store.clone().filter(|_| storage != Storage::WithOriginal);
-                let store = told.unwrap_or_else(|| machine.store(&storage, self.location.strip_prefix("namespace ")));
+                let store = self.store(&storage, machine);
                 known.push((storage, store.clone()));
                 store
             })
@@ -99,13 +138,13 @@ impl Holder {
                 found.contents.push((
                     name.clone(),
                     content.held,
-                    Version { time, deadline: 0, is_scheduled: false, is_current, store },
+                    Version { time, deadline: 0, is_scheduled: false, is_current, store, volume: None },
                 ));
             }
         }
-        if self.location.starts_with('/') {
-            found.folder = Some((machine.folder(&self.location).0, store(Storage::Folder(self.location.clone()))));
-        }
+        found.folder = self.location.starts_with('/').then(|| machine.folder(&self.location).0);
+        found.store =
+            Some(found.contents.first().map_or_else(|| store(self.storage()), |(_, _, version)| version.store.clone()));
         found
     }
 
@@ -113,25 +152,36 @@ impl Holder {
     pub(super) fn holdings(&self, found: Found, state: &TargetState, lasts: Duration) -> Holdings {
         let judged = |(item, held, version): (String, Held, Version)| {
             let record = state.records.get(&item)?;
-            let time = version.time.min(record.last_success?);
+            let volume = match &held {
+                Held::Claim { name, uid } => {
+                    state.volumes.named(name).iter().find(|copy| copy.item == item && copy.uid == *uid)
+                }
+                _ => None,
+            };
+            let (time, deadline) = match volume.and_then(|copy| copy.deadline) {
+                Some(own) => (version.time, own.as_second()),
+                None if matches!(held, Held::SomeClaims(_)) && record.last_success.is_none() => {
+                    (version.time, version.time)
+                }
+                None => (version.time.min(record.last_success?), record.deadline),
+            };
             let is_scheduled = record.is_expected() && record.ended.is_none();
-            let deadline = if is_scheduled { record.deadline } else { time.saturating_add_unsigned(lasts.as_secs()) };
-            Some((held, Version { time, deadline, is_scheduled, ..version }))
+            let deadline = if is_scheduled { deadline } else { time.saturating_add_unsigned(lasts.as_secs()) };
+            Some((held, Version { time, deadline, is_scheduled, volume: volume.cloned().map(Box::new), ..version }))
         };
-        let (folder, store) = found.folder.unzip();
-        let is_snapshots = self.replica.is_none() && ["zfs", "volumesnapshots"].contains(&self.tool);
-        let store = store.or_else(|| self.store.clone()).unwrap_or(if is_snapshots {
-            Store::WithOriginal
-        } else {
-            Store::Declared
-        });
+        let parts = state.watched().flat_map(|(_, record)| record.parts.states());
+        let with_dumps = parts.filter_map(|(name, ..)| Some(name.split_once(':')?.0.to_owned())).collect();
+        let store = found.store.unwrap_or(Store::On(Disks::default()));
         let newest = state.watched().filter_map(|(_, record)| record.last_success_start).max();
         Holdings {
             newest,
             read_back: state.read_back.clone(),
             contents: found.contents.into_iter().filter_map(judged).collect(),
-            declared: oldest(state, store),
-            folder,
+            declared: oldest(state, store.clone()).filter(|_| state.volumes.expired.is_empty()),
+            volumes: Arc::clone(&state.volumes),
+            with_dumps,
+            store: Some(store),
+            folder: found.folder,
         }
     }
 }
@@ -146,5 +196,5 @@ fn oldest(state: &TargetState, store: Store) -> Option<Version> {
     let parts = records.iter().flat_map(|record| record.parts.states());
     let lacking = parts.filter(|(_, _, state)| *state != PartState::Present).map(|(_, part, _)| part.last).min();
     let (time, deadline) = lacking.map_or((time, deadline), |last| (time.min(last), last));
-    Some(Version { time, deadline, is_scheduled: true, is_current: true, store })
+    Some(Version { time, deadline, is_scheduled: true, is_current: true, store, volume: None })
 }

@@ -1,13 +1,15 @@
 //! This machine: its name and its file systems.
 
-use std::net::{IpAddr, UdpSocket};
 use std::path::Path;
 
 use gjallarhorn_host::mounts::{self, Mount};
 use gjallarhorn_host::root::Root;
 
-use super::disks::{Disks, Store, mount_of};
+use super::disks::{Disks, Naming, Store, mount_of};
+use super::lookup::{Lookup, Places};
 use crate::model::Storage;
+use crate::model::original::Claim;
+use crate::source::store::place::storage_at;
 
 /// Enough for a host with many containers.
 const MOUNTS_LIMIT: usize = 4 << 20;
@@ -58,22 +60,29 @@ impl Machine {
         (path, mount)
     }
 
+    fn lookup(&self) -> Lookup<'_> {
+        Lookup { root: &self.root, host: &self.host }
+    }
+
+    /// Where the folders of these claims are. Blocks.
+    pub(super) fn places(&self, claims: &[Claim]) -> Places {
+        self.lookup().places(claims, &self.mounts())
+    }
+
     /// Where backups are that were read a moment ago: a USB disk is mounted only then. `client` is the namespace of the pod that writes them.
     pub(super) fn store(&self, storage: &Storage, client: Option<&str>) -> Store {
         match storage {
             Storage::WithOriginal => Store::WithOriginal,
             Storage::Pool(pool) => Store::On(Disks::of_dataset(Some(&self.host), pool)),
-            Storage::Folder(path) => Store::On(
-                self.folder(path).1.map(|mount| Disks::of_mount(&self.host, Some(&mount))).unwrap_or_default(),
-            ),
-            Storage::Server(server) => Store::of_server(server, &self.host, is_own(server), client),
+            Storage::Folder(path) => {
+                Store::On(self.folder(path).1.map(|mount| self.lookup().disks(Some(&mount))).unwrap_or_default())
+            }
+            Storage::Server(server) if storage_at(server) == Storage::Cloud => Store::Offsite,
+            Storage::Server(server) => {
+                Store::of_server(server, self.lookup().server(server).naming == Naming::Node, client)
+            }
             Storage::Cloud => Store::Offsite,
             Storage::Unknown => Store::On(Disks::default()),
         }
     }
-}
-
-/// Whether it is an address of this machine: only such a one can be bound. Nothing is sent.
-fn is_own(server: &str) -> bool {
-    server.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| UdpSocket::bind((address, 0)).is_ok())
 }

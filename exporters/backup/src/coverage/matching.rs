@@ -4,13 +4,17 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use super::data::{Data, Originals};
-use super::disks::{Disks, is_within};
+use super::disks::is_within;
 use super::folders::{Answer, FolderBackup};
 use super::holdings::{Holder, Version};
+use super::stores::{Stores, is_store};
 use crate::model::Held;
 use crate::model::coverage::{Location, Reason};
 use crate::model::original::{Dataset, Usage, Volume};
 use crate::parse::snapshot_name::matches;
+
+/// A dataset counts its metadata too: so many bytes say nothing.
+const METADATA: u64 = 1 << 20;
 
 /// A backup, with the name of its target.
 type Of<'a, T> = (&'a str, T, &'a Version);
@@ -22,8 +26,7 @@ pub(super) struct Index<'a> {
     datasets: BTreeMap<&'a str, Vec<Of<'a, ()>>>,
     folders: Vec<Of<'a, FolderBackup<'a>>>,
     unnamed: Vec<Of<'a, &'a [String]>>,
-    /// The disks of the claims in each namespace.
-    namespaces: BTreeMap<&'a str, Vec<&'a Disks>>,
+    stores: Stores<'a>,
 }
 
 /// What the targets have of some data.
@@ -37,15 +40,20 @@ pub(super) struct Matches<'a> {
     pub(super) causes: Vec<(Reason, &'a str)>,
     /// Whether a target that could take it has made no backup since it was created.
     pub(super) is_waiting: bool,
+    /// The backups that are known to be no copy of it, by target and time.
+    pub(super) refuted: Vec<(&'a str, i64)>,
     /// Whether it is itself a copy.
     pub(super) is_copy: bool,
 }
 
 /// Whether a pattern names some data, or a dataset or namespace above it.
 pub(super) fn names(patterns: &[String], data: &Data<'_>) -> bool {
-    let names = [Some(data.name), data.dataset.map(|dataset| dataset.name.as_str())].into_iter().flatten();
-    let mut names =
-        names.flat_map(|name| Path::new(name).ancestors()).filter_map(Path::to_str).filter(|name| !name.is_empty());
+    is_named(patterns, data.name) || data.dataset.is_some_and(|dataset| is_named(patterns, &dataset.name))
+}
+
+/// The same for a name.
+pub(super) fn is_named(patterns: &[String], name: &str) -> bool {
+    let mut names = Path::new(name).ancestors().filter_map(Path::to_str).filter(|name| !name.is_empty());
     !patterns.is_empty()
         && names.any(|name| patterns.iter().any(|pattern| matches(pattern.trim_end_matches('/'), name)))
 }
@@ -56,8 +64,8 @@ impl<'a> Index<'a> {
         originals: Originals<'a>,
         all: &'a [Data<'a>],
     ) -> Index<'a> {
-        let (claims, datasets, namespaces) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-        let mut index = Index { holders, claims, datasets, folders: Vec::new(), unnamed: Vec::new(), namespaces };
+        let (claims, datasets, stores) = (BTreeMap::new(), BTreeMap::new(), Stores::new(originals.host, all));
+        let mut index = Index { holders, claims, datasets, folders: Vec::new(), unnamed: Vec::new(), stores };
         for (target, holder) in holders {
             for (held, version) in holder.read.iter().flat_map(|read| &read.contents) {
                 match held {
@@ -72,9 +80,6 @@ impl<'a> Index<'a> {
                     Held::SomeClaims(namespaces) => index.unnamed.push((target, namespaces, version)),
                 }
             }
-        }
-        for data in all.iter().filter(|data| data.claim.is_some()) {
-            index.namespaces.entry(namespace(data)).or_default().push(&data.disks);
         }
         index
     }
@@ -116,18 +121,71 @@ impl<'a> Index<'a> {
         let Some(claim) = data.claim else { return };
         for (target, uid, version) in self.claims.get(data.name).into_iter().flatten() {
             if uid.is_none_or(|uid| *uid == claim.uid) {
-                self.add(target, version, data, found);
+                self.add_volume(target, version, data, found);
             }
         }
         for (target, namespaces, version) in &self.unnamed {
-            let is_among = namespaces.iter().any(|pattern| matches(pattern, namespace(data)));
-            if is_among
-                && version.is_current
-                && !matches!(claim.volume, Volume::HostPath(_))
-                && self.location(version, data) != Location::SamePool
-            {
-                found.doubts.push((Reason::Unnamed, target));
+            let is_among = namespaces.iter().any(|pattern| matches(pattern, data.namespace()));
+            match (&claim.volume, self.location(version, data)) {
+                _ if !is_among || !version.is_current => {}
+                // These have no driver that takes snapshots.
+                (Volume::HostPath(_), _) | (Volume::Local(_) | Volume::Nfs { .. }, Location::SamePool) => {}
+                (_, Location::SamePool) => found.causes.push((Reason::SamePool, target)),
+                _ if self.is_declared(target, data) && version.time >= data.created.as_second() => {
+                    self.add(target, version, data, found)
+                }
+                _ => found.doubts.push((Reason::Unnamed, target)),
             }
+        }
+    }
+
+    fn is_declared(&self, target: &str, data: &Data<'_>) -> bool {
+        self.holders.get(target).is_some_and(|holder| names(&holder.covers, data))
+    }
+
+    /// Adds the copy of a claim, unless it is too small to be one.
+    fn add_volume(&self, target: &'a str, version: &'a Version, data: &Data<'_>, found: &mut Matches<'a>) {
+        let size = data.whole().and_then(|dataset| dataset.size).unwrap_or(0);
+        match version.volume.as_ref().map(|volume| volume.bytes) {
+            // Velero reports success for a volume whose mount it does not see.
+            Some(0) if data.dataset.is_none_or(|dataset| dataset.has_data) => {
+                found.causes.push((Reason::Part, target));
+                found.refuted.push((target, version.time));
+            }
+            // The data may have grown since, and a zvol counts deleted files.
+            Some(bytes)
+                if bytes < size.saturating_sub(METADATA) / 10
+                    && version.is_current
+                    && self.location(version, data) != Location::SamePool
+                    && !self.is_declared(target, data) =>
+            {
+                found.doubts.push((Reason::Part, target))
+            }
+            _ => self.add(target, version, data, found),
+        }
+    }
+
+    /// Adds what `covers` names, unless the target is known not to have it.
+    fn by_declaration(&self, target: &'a str, holder: &'a Holder, data: &Data<'_>, found: &mut Matches<'a>) {
+        let Some(read) = holder.read.as_ref().filter(|_| names(&holder.covers, data)) else { return };
+        let Some(version) = read.declared.as_ref().filter(|version| version.time >= data.created.as_second()) else {
+            return;
+        };
+        let is_refuted = match holder.tool {
+            // Velero names the claims that it has. Any other can only be in it as a dump.
+            "velero" if data.claim.is_some() => {
+                !read.volumes.named(data.name).is_empty()
+                    || !read.with_dumps.iter().any(|name| name == data.namespace())
+            }
+            _ => found.causes.contains(&(Reason::Excluded, target)),
+        };
+        if is_refuted {
+            found.refuted.push((target, version.time));
+        } else if read.read_back.as_ref().and_then(|found| found.is_damaged()) == Some(true) {
+            // Nothing says in which files of a damaged repository it is.
+            found.doubts.push((Reason::Unreadable, target));
+        } else {
+            self.add(target, version, data, found);
         }
     }
 
@@ -140,14 +198,16 @@ impl<'a> Index<'a> {
         };
         let is_before = holder.read.as_ref().is_some_and(|read| read.newest < Some(data.created.as_second()));
         found.is_waiting |= is_before && (could_take || names(&holder.covers, data));
-        let declared = holder.read.as_ref().and_then(|read| read.declared.as_ref());
-        if let Some(version) =
-            declared.filter(|version| names(&holder.covers, data) && version.time >= data.created.as_second())
-        {
-            // Nothing says in which files of a damaged repository it is.
-            match holder.read.as_ref().and_then(|read| read.read_back.as_ref()?.is_damaged()) {
-                Some(true) => found.doubts.push((Reason::Unreadable, target)),
-                _ => self.add(target, version, data, found),
+        self.by_declaration(target, holder, data, found);
+        if let Some(read) = holder.read.as_ref().filter(|_| data.claim.is_some()) {
+            if read.volumes.failed.values().any(|failed| failed.contains(data.name)) {
+                found.causes.push((Reason::Part, target));
+            }
+            match read.store.as_ref().filter(|store| is_store(store, data)) {
+                Some(_) if holder.location.strip_prefix("namespace ") == Some(data.namespace()) => found.is_copy = true,
+                // A store outside the namespace of Velero may have other buckets.
+                Some(_) => found.doubts.push((Reason::HoldsBackups, target)),
+                None => {}
             }
         }
         if holder.tool == "velero" && is_host_path {
@@ -184,7 +244,10 @@ impl<'a> Index<'a> {
     fn add(&self, target: &'a str, version: &'a Version, data: &Data<'_>, found: &mut Matches<'a>) {
         let location = self.location(version, data);
         match location {
-            Location::SamePool => found.causes.push((Reason::SamePool, target)),
+            Location::SamePool => {
+                found.causes.push((Reason::SamePool, target));
+                found.refuted.push((target, version.time));
+            }
             Location::Unknown if version.is_current => found.doubts.push((Reason::Storage, target)),
             _ => {}
         }
@@ -192,10 +255,6 @@ impl<'a> Index<'a> {
     }
 
     fn location(&self, version: &Version, data: &Data<'_>) -> Location {
-        version.store.location(&data.disks, |namespace| self.namespaces.get(namespace).into_iter().flatten().copied())
+        self.stores.location(&version.store, data)
     }
-}
-
-fn namespace<'a>(claim: &Data<'a>) -> &'a str {
-    claim.name.split('/').next().unwrap_or_default()
 }

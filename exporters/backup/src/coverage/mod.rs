@@ -2,9 +2,10 @@
 //!
 //! - `data`: the claims and datasets. `holdings`: what each target holds.
 //! - `matching`, with `folders` and `disks`: which backups have some data, and where they are.
-//! - `verdict`: the state of each. `report`: as samples and as a table.
+//! - `lookup` and `devices`: where names, links and devices lead. `stores`: where a server keeps the backups.
+//! - `verdict`: the state of each. `outlook`: what is about to expire. `report`: as samples and as a table.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
@@ -20,18 +21,23 @@ use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
 
 use crate::model::original::{Claim, Dataset};
 use crate::model::read_back::Wanted;
+use crate::model::volumes::Volumes;
 use crate::model::{Reading, utc};
 use crate::source::datasets::Lister;
 use crate::source::{Paths, claims};
 use crate::state::TargetState;
 
 mod data;
+mod devices;
 mod disks;
 mod folders;
 mod holdings;
+mod lookup;
 mod machine;
 mod matching;
+mod outlook;
 mod report;
+mod stores;
 #[cfg(test)]
 mod tests;
 mod verdict;
@@ -82,6 +88,7 @@ struct Known {
     /// Whether the last list of datasets has not come, or has left out a pool.
     lacks_datasets: bool,
     file_systems: FileSystems,
+    places: lookup::Places,
     memory: Memory,
     /// The samples and when they were made; `None` if something was read since.
     judged: Option<(Timestamp, Snapshot)>,
@@ -147,7 +154,9 @@ impl Coverage {
     fn list_claims(&self, now: Timestamp) -> Result<(), Failure> {
         let (claims, file_systems) =
             (claims::read(self.cluster.as_ref().and_then(Option::as_ref))?, self.machine.file_systems());
+        let places = self.machine.places(&claims);
         let mut known = lock(&self.known);
+        known.places = places;
         (known.claims, known.file_systems, known.judged) = (Some((now, claims)), file_systems, None);
         Ok(())
     }
@@ -172,6 +181,7 @@ impl Coverage {
         let originals = Originals {
             host: &self.machine.host,
             file_systems: &known.file_systems,
+            places: &known.places,
             claims: known.claims.as_ref().map(|(_, claims)| claims.as_slice()),
             datasets: known.datasets.as_ref().map_or(&[], |(_, datasets)| datasets),
         };
@@ -180,8 +190,23 @@ impl Coverage {
 
     /// Takes the contents out of the reading of a target. Blocks.
     pub(crate) fn find(&self, target: &str, reading: &mut Reading) -> Found {
+        reading.originals.iter_mut().for_each(|claims| self.without_scratch(claims));
         let holder = lock(&self.known).holders.get_mut(target).map(|holder| Holder { read: None, ..holder.clone() });
         holder.map(|holder| holder.find(reading, &self.machine)).unwrap_or_default()
+    }
+
+    /// Where a target stores its volumes. Blocks.
+    pub(crate) fn store_of(&self, target: &str, volumes: &Volumes) -> Option<disks::Store> {
+        let storage = volumes.storage.as_ref()?;
+        let holder = lock(&self.known).holders.get(target)?.clone();
+        Some(holder.store(storage, &self.machine))
+    }
+
+    /// Nobody misses a claim in its backup that needs none.
+    fn without_scratch(&self, claims: &mut BTreeSet<String>) {
+        claims.retain(|name| !matching::is_named(&self.config.scratch.0, name));
+        let known = lock(&self.known);
+        claims.retain(|name| !known.memory.get(&format!("claim {name}")).is_some_and(|claim| claim.is_scratch));
     }
 
     /// Takes over what was found, once the state of the target has the same reading.
@@ -200,6 +225,7 @@ impl Coverage {
         let originals = Originals {
             host: &self.machine.host,
             file_systems: &known.file_systems,
+            places: &known.places,
             claims: current(known.claims.as_ref(), |read| self.results.is_current(CLAIMS, read, now)),
             datasets: current(known.datasets.as_ref(), |read| self.results.is_current(DATASETS, read, now))
                 .unwrap_or_default(),
@@ -246,6 +272,7 @@ impl Coverage {
         let rows = self.rows(&mut lock(&self.known), now);
         let (mut board, mut table) =
             (report::board(&rows), "\nCoverage: the newest copy of each claim and dataset\n".to_owned());
+        board += &report::expiring(&rows, utc(now).as_second());
         let health = self.results.health(now);
         for row in health.iter().filter(|row| [CLAIMS, DATASETS].contains(&row.source) && row.state != "ok") {
             let _ = writeln!(board, "{:<16}the list of {}", "cannot be read", row.source);

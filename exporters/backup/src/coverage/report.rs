@@ -5,20 +5,29 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use gjallarhorn_metrics::Snapshot;
-use gjallarhorn_service::text::{ago, bytes};
+use gjallarhorn_service::text::{ago, bytes, span};
 
+use super::outlook::Outlook;
 use super::verdict::{DataCopy, Row};
 use crate::families as family;
-use crate::model::coverage::{Location, Reason, State};
+use crate::model::coverage::{DataType, Location, Reason, State};
 
-/// Three for each of 10,000 claims and datasets.
-const SERIES_LIMIT: usize = 30_000;
+/// Four for each of 10,000 claims and datasets.
+const SERIES_LIMIT: usize = 40_000;
 
 /// The samples. Past the limit, the states are dropped last.
 pub(super) fn samples(rows: &[Row]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     for Row { state, kind, name, reason, target, .. } in rows {
         out.push(&family::DATA_STATE, [kind.word(), name, state.word(), reason.word(), target], 1_u64);
+    }
+    for (name, Outlook { expiry, predecessor }) in outlooks(rows) {
+        let kind = DataType::Claim.word();
+        out.push(&family::DATA_EXPIRY, [kind, name], expiry.unwrap_or(0));
+        if let Some(earlier) = predecessor {
+            out.push(&family::DATA_RECREATED, [kind, name, &earlier.target], earlier.is_missed());
+            out.push(&family::DATA_PREDECESSOR, [kind, name, &earlier.backup], earlier.expires.unwrap_or(0));
+        }
     }
     for Row { kind, name, copy, size, .. } in rows {
         if let Some(DataCopy { target, tool, time, place, .. }) = copy {
@@ -32,12 +41,38 @@ pub(super) fn samples(rows: &[Row]) -> Snapshot {
 /// The lines for the top of `explain`: what would be lost, or may be.
 pub(super) fn board(rows: &[Row]) -> String {
     let mut out = String::new();
-    for (state, title) in [(State::Dropped, "DROPPED OUT"), (State::None, "NO COPY"), (State::Unknown, "copy unknown")]
-    {
+    for (state, title) in [
+        (State::Dropped, "DROPPED OUT"),
+        (State::None, "NO COPY"),
+        (State::Late, "copy late"),
+        (State::Unknown, "copy unknown"),
+    ] {
         let names: Vec<&str> = rows.iter().filter(|row| row.state == state).map(|row| row.name.as_str()).collect();
         let more = names.len().checked_sub(10).filter(|more| *more > 0).map(|more| format!(" and {more} more"));
         if !names.is_empty() {
             let _ = writeln!(out, "{title:<16}{}{}", names[..names.len().min(10)].join(", "), more.unwrap_or_default());
+        }
+    }
+    out
+}
+
+fn outlooks(rows: &[Row]) -> impl Iterator<Item = (&str, &Outlook)> {
+    rows.iter().filter_map(|row| Some((row.name.as_str(), row.outlook.as_ref()?)))
+}
+
+/// More lines for the top of `explain`: what is lost when backups expire.
+pub(super) fn expiring(rows: &[Row], now: i64) -> String {
+    let left = |time: i64| span(Duration::from_secs(time.saturating_sub(now).try_into().unwrap_or(0)));
+    let mut out = String::new();
+    for (name, Outlook { expiry, predecessor }) in outlooks(rows) {
+        if let Some(earlier) = predecessor.as_ref().filter(|earlier| earlier.is_missed()) {
+            let (has, had, backup) = (bytes(earlier.bytes_now), bytes(earlier.bytes), &earlier.backup);
+            let end = earlier.expires.map(|time| format!(", which expires in {}", left(time))).unwrap_or_default();
+            let _ =
+                writeln!(out, "CREATED ANEW    {name} has {has}. The earlier {had} are in the Backup {backup}{end}");
+        }
+        if let Some(time) = expiry {
+            let _ = writeln!(out, "expires         the last copy of {name}, in {}", left(*time));
         }
     }
     out
@@ -112,12 +147,14 @@ fn advice(reason: Reason) -> &'static str {
             "The excludes of a backup cannot be judged. If it is in that backup, add `covers: NAME` to the target."
         }
         Reason::Part => {
-            "A backup holds only a part of it, or is too small for all. If the rest is not needed, add `covers: NAME` to the target."
+            "Its backup has failed, is empty, or holds only a part of it. If that part is enough, add `covers: NAME` to the target."
         }
         Reason::Unnamed => {
             "A backup does not say which volumes it has. If this is one of them, add `covers: NAME` to the target."
         }
-        Reason::Storage => "Its backup may be on the same disks. Add `pool: NAME` to the target, or `offsite: true`.",
+        Reason::Storage => {
+            "Its backup may be on the same disks. Add `pool: POOL` or `pool: HOST:POOL` to the target, or `offsite: true`."
+        }
         Reason::Mount => {
             "A backup of the folder above it may not enter other file systems. Give its mount point to the backup program."
         }

@@ -5,8 +5,10 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::data::{Data, Originals};
+use super::disks::Naming;
 use super::holdings::Holder;
 use super::matching::{Index, Matches, names};
+use super::outlook::Outlook;
 use crate::config::coverage::Config;
 use crate::model::coverage::{DataType, Location, Reason, State};
 
@@ -24,6 +26,20 @@ pub(super) struct Row {
     pub(super) target: String,
     pub(super) copy: Option<DataCopy>,
     pub(super) size: Option<u64>,
+    /// `None` for a dataset, and until Velero has been read.
+    pub(super) outlook: Option<Outlook>,
+}
+
+impl Row {
+    fn with(self, outlook: Option<Outlook>) -> Row {
+        let outlook = outlook.map(|outlook| match (self.state, &self.copy) {
+            (State::Scratch | State::Copy, _) => Outlook::default(),
+            // The copy of a target that is away is only remembered.
+            (_, Some(copy)) if copy.tool != "velero" => Outlook { expiry: None, ..outlook },
+            _ => outlook,
+        });
+        Row { outlook, ..self }
+    }
 }
 
 /// A backup of some data. Times are seconds since 1970.
@@ -54,6 +70,9 @@ pub(super) struct Remembered {
     copy: Option<DataCopy>,
     /// Whether it was known to have no current copy.
     is_lacking: bool,
+    /// Whether it needed no backup.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) is_scratch: bool,
 }
 
 /// What all data is judged by.
@@ -74,6 +93,7 @@ impl Judge<'_> {
         let all = self.originals.data();
         let index = Index::new(self.holders, self.originals, &all);
         let unread = self.holders.iter().find(|(_, holder)| holder.is_unread()).map(|(name, _)| name.as_str());
+        let knows_volumes = self.holders.values().all(|holder| holder.tool != "velero" || holder.read.is_some());
         let today = self.now / 86_400;
         let row = |data: &Data<'_>| {
             let remembered = memory.entry(format!("{} {}", data.kind().word(), data.name)).or_default();
@@ -86,8 +106,17 @@ impl Judge<'_> {
             let is_unlisted =
                 self.lacks_datasets && data.dataset.is_none() && self.originals.is_here(data.disks.host.as_deref());
             found.doubts.extend((is_unlisted && !remembered.is_lacking).then_some((Reason::Unreadable, "")));
-            let row = self.row(data, found, remembered);
+            // Its NFS server may be this machine, whose backups had it.
+            let was_here =
+                remembered.copy.as_ref().is_some_and(|copy| ["zfs", "restic", "kopia"].contains(&copy.tool.as_str()));
+            found
+                .doubts
+                .extend((was_here && data.disks.naming == Naming::Unresolved).then_some((Reason::Unreadable, "")));
+            let outlook =
+                (knows_volumes && data.claim.is_some()).then(|| Outlook::of(data, &found, self.holders, self.now));
+            let row = self.row(data, found, remembered).with(outlook);
             (remembered.seen, remembered.is_lacking) = (today, matches!(row.state, State::None | State::Dropped));
+            remembered.is_scratch = row.state == State::Scratch;
             row
         };
         let mut rows: Vec<Row> = all.iter().map(row).collect();
@@ -109,18 +138,22 @@ impl Judge<'_> {
             found.doubts.push((Reason::Elsewhere, ""));
         }
         let of_copy = (Reason::Nothing, copy.as_ref().map_or("", |copy| &copy.target));
+        // The same doubt as before a restart, until the target is read.
+        let unplaced = copy.as_ref().filter(|copy| copy.is_current && copy.place == Location::Unknown);
+        let doubt =
+            found.doubts.iter().copied().chain(unplaced.map(|copy| (Reason::Storage, copy.target.as_str()))).min();
         let lacking = found
             .causes
             .iter()
             .copied()
             .max_by_key(|(reason, target)| (std::cmp::Reverse(*reason), !target.is_empty()));
         let lacking = lacking.unwrap_or((Reason::NotIncluded, ""));
-        let (state, (reason, target)) = match (real.filter(|copy| copy.is_current), found.doubts.iter().min()) {
+        let (state, (reason, target)) = match (real.filter(|copy| copy.is_current), doubt) {
             _ if data.is_scratch() || names(&self.config.scratch.0, data) => (State::Scratch, of_copy),
             (Some(copy), _) if self.now <= copy.deadline => (State::Covered, of_copy),
             _ if found.is_copy => (State::Copy, of_copy),
             (Some(_), _) if !(is_by_hand && had_copy) => (State::Late, of_copy),
-            (_, Some(doubt)) => (State::Unknown, *doubt),
+            (_, Some(doubt)) => (State::Unknown, doubt),
             _ if had_copy => (State::Dropped, (lacking.0, remembered.copy.as_ref().map_or("", |copy| &copy.target))),
             _ if found.is_waiting && self.now - data.created.as_second() < self.lasts => {
                 (State::New, (Reason::Nothing, ""))
@@ -128,7 +161,16 @@ impl Judge<'_> {
             _ => (State::None, lacking),
         };
         let (name, size) = (data.name.to_owned(), data.whole().and_then(|dataset| dataset.size));
-        Row { state, kind: data.kind(), name, reason, target: target.to_owned(), copy: copy.clone(), size }
+        Row {
+            state,
+            kind: data.kind(),
+            name,
+            reason,
+            target: target.to_owned(),
+            copy: copy.clone(),
+            size,
+            outlook: None,
+        }
     }
 
     /// The copy that counts most. Remembers the best one that a schedule made.
@@ -160,9 +202,10 @@ impl Judge<'_> {
         let is_same = |now: DataCopy| {
             remembered.copy.as_ref().is_some_and(|old| old.target == now.target && old.place == Location::Unknown)
         };
-        let is_same = scheduled.clone().is_some_and(is_same);
+        let is_refuted = |old: &DataCopy| found.refuted.contains(&(old.target.as_str(), old.time));
+        let is_same = scheduled.clone().is_some_and(is_same) || remembered.copy.as_ref().is_some_and(is_refuted);
         remembered.copy = match scheduled.clone().filter(|copy| copy.place != Location::SamePool) {
-            // It has turned out to be on the same pool.
+            // It has turned out to be on the same pool, or to hold nothing.
             None if is_same => None,
             None => remembered.copy.take().map(|copy| DataCopy { is_current: false, ..copy }),
             copy => copy,

@@ -32,6 +32,8 @@ enum Condition {
     Unreadable,
     /// The newest backup failed, is incomplete or empty. An older one is young enough.
     NewestBad,
+    /// Its good backups have expired, and the next one is not overdue.
+    Expired,
     /// The newest good backup lacks a part that earlier ones had.
     PartMissing,
     /// The newest backup has less than half of what is usual.
@@ -56,6 +58,7 @@ impl Condition {
                 (late > 0 && !is(|item| item.paused), Condition::Overdue(Reverse(late))),
                 (is(|item| item.verify_failed.is_some()), Condition::VerifyFailed),
                 (is(|item| item.status.last_bad().is_some()), Condition::NewestBad),
+                (state.volumes.expired.contains(name), Condition::Expired),
                 (record.is_expected() && !record.parts.is_whole(), Condition::PartMissing),
                 (is(|item| item.status.has_shrunk()), Condition::Shrunk),
                 (late > 0, Condition::Paused),
@@ -79,6 +82,7 @@ impl Condition {
             Condition::VerifyFailed => "verify FAILED",
             Condition::Lost => "LOST",
             Condition::PartMissing => "part missing",
+            Condition::Expired => "expired",
             Condition::Shrunk => "much smaller",
             Condition::Paused => "paused",
             Condition::Overdue(_) => "OVERDUE",

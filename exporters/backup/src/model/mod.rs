@@ -12,6 +12,7 @@ pub mod read_back;
 pub mod record;
 pub mod schedule;
 pub mod status;
+pub mod volumes;
 
 pub use asset::{AssetCopy, Assets, Needed, Place};
 pub use backup::{Backup, Gone, Item, Outcome, Reading};

@@ -14,7 +14,7 @@ use crate::parse::kubernetes::cronjobs;
 
 pub(crate) const CRONJOBS: Resource =
     Resource { group: "batch", version: "v1", name: "cronjobs", part_of: "Kubernetes" };
-const JOBS: Resource = Resource { name: "jobs", ..CRONJOBS };
+pub(super) const JOBS: Resource = Resource { name: "jobs", ..CRONJOBS };
 
 /// The key `cronjobs` of a target.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, JsonSchema)]

@@ -15,6 +15,7 @@ use serde::Deserialize;
 
 use self::target::{Grace, Interval, Names, Runtime, ScheduleKeys, Target};
 use crate::model::read_back::{ReadBack, Wanted};
+use crate::model::volumes::Volumes;
 use crate::model::{Place, Reading};
 
 pub mod claims;
@@ -58,6 +59,11 @@ pub trait Source: Send {
     /// What that reading found in them.
     fn take_read_back(&mut self) -> Option<ReadBack> {
         None
+    }
+
+    /// Hands over what the last reading showed of single volumes.
+    fn volumes(&mut self) -> Volumes {
+        Volumes::default()
     }
 
     /// The time until the next reading, if that must be sooner than usual: asked after each reading, also after one that failed.

@@ -54,7 +54,8 @@ pub(crate) fn add_verification(reading: &mut Reading, history: &History) {
         Ok(entries) => {
             let recorded = item(&entries);
             for item in reading.items.values_mut() {
-                (item.verified, item.verify_failed) = (recorded.verified, recorded.verify_failed);
+                item.verified = item.verified.max(recorded.verified);
+                item.verify_failed = item.verify_failed.max(recorded.verify_failed);
             }
         }
         Err(failure) => reading.leave_out(failure.kind, format!("its verifications: {}", chain(&failure))),

@@ -1,6 +1,8 @@
 //! Velero, as its objects in the cluster describe it. Nothing is read from its storage.
 
+use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind};
 use jiff::Timestamp;
 use schemars::JsonSchema;
@@ -9,7 +11,11 @@ use serde::Deserialize;
 use super::kubernetes::{Resource, Selection, ask};
 use super::{Open, Paths, Source, claims};
 use crate::model::Reading;
+use crate::model::volumes::Volumes;
 use crate::parse::kubernetes::velero::Installation;
+
+mod drill;
+mod expiry;
 
 pub(crate) const SCHEDULES: Resource =
     Resource { group: "velero.io", version: "v1", name: "schedules", part_of: "Velero" };
@@ -33,8 +39,9 @@ impl Default for Config {
 }
 
 impl Open for Config {
-    fn open(&self, _paths: &Paths) -> Box<dyn Source> {
-        Box::new(self.clone())
+    fn open(&self, paths: &Paths) -> Box<dyn Source> {
+        let file = crate::memory::expiry_file(&paths.state, &paths.target);
+        Box::new(Reader { config: self.clone(), file, memory: None, volumes: Volumes::default() })
     }
 
     fn kubeconfig(&self) -> Option<&SecretFile> {
@@ -46,10 +53,44 @@ impl Open for Config {
     }
 }
 
+/// Reads an installation, and remembers when its Backups expire.
+struct Reader {
+    config: Config,
+    file: StateFile,
+    /// `None` until the file was read.
+    memory: Option<expiry::Memory>,
+    volumes: Volumes,
+}
+
+impl Source for Reader {
+    fn read(&mut self, now: Timestamp) -> Result<Reading, Failure> {
+        let (mut reading, mut volumes) = self.config.list()?;
+        let before = self.memory.take().map_or_else(|| self.file.load_or_default("expiries"), Ok)?;
+        let memory = expiry::follow(&before, &mut reading, &mut volumes, now);
+        if memory != before
+            && let Err(failure) = self.file.store(&memory)
+        {
+            tracing::warn!(error = chain(&failure), "cannot store when the Backups of Velero expire");
+        }
+        (self.memory, self.volumes) = (Some(memory), volumes);
+        Ok(reading)
+    }
+
+    fn volumes(&mut self) -> Volumes {
+        std::mem::take(&mut self.volumes)
+    }
+}
+
 impl Source for Config {
     fn read(&mut self, _now: Timestamp) -> Result<Reading, Failure> {
+        Ok(self.list()?.0)
+    }
+}
+
+impl Config {
+    fn list(&self) -> Result<(Reading, Volumes), Failure> {
         let namespace = Selection { namespace: Some(&self.namespace), selector: "" };
-        let (installation, claims) = ask(self.kubeconfig.as_ref(), async |api| {
+        let (installation, claims, drills) = ask(self.kubeconfig.as_ref(), async |api| {
             let mut installation = Installation {
                 schedules: api.list(&SCHEDULES, namespace).await?,
                 backups: api.list(&BACKUPS, namespace).await?,
@@ -61,7 +102,7 @@ impl Source for Config {
                 Err(failure) if failure.kind == FailureKind::Absent => {}
                 uploads => installation.volumes.extend(uploads?),
             }
-            Ok((installation, claims::if_allowed(api, None).await?))
+            Ok((installation, claims::if_allowed(api, None).await?, drill::Drills::list(api, namespace).await?))
         })?;
         // The API server has an empty list for a namespace that does not exist.
         if installation.schedules.is_empty() && installation.locations.is_empty() {
@@ -71,9 +112,10 @@ impl Source for Config {
                 nothing.because("there is no BackupStorageLocation; `kubectl get schedules -A` shows where it is")
             );
         }
-        let mut reading = installation.reading_with(claims.as_deref().unwrap_or_default());
+        let (mut reading, volumes) = installation.by_volume(claims.as_deref().unwrap_or_default());
+        drills.add_to(&mut reading);
         reading.notes.extend(claims.is_none().then(|| claims::NOT_ALLOWED.to_owned()));
-        Ok(reading)
+        Ok((reading, volumes))
     }
 }
 
@@ -102,7 +144,7 @@ mod tests {
         let reading = read(&server).unwrap();
         assert_eq!((reading.items.len(), reading.stores.len(), reading.left_out), (10, 2, None));
         let requests = server.requests();
-        assert_eq!(requests.len(), 6);
+        assert_eq!(requests.len(), 7);
         assert!(requests[..5].iter().all(|request| request.contains("/namespaces/velero/")), "{requests:?}");
         assert!(requests[5].starts_with("GET /api/v1/persistentvolumeclaims?"), "{requests:?}");
     }
@@ -113,6 +155,7 @@ mod tests {
             read(&ApiServer::start(move |target| {
                 match LISTS.iter().find(|(name, _)| target.contains(&format!("{name}?"))) {
                     Some((_, list)) => response(200, list),
+                    None if target.contains("/cronjobs?") => response(403, "{}"),
                     None => response(status, body),
                 }
             }))

@@ -8,7 +8,8 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::model::read_back::ReadBack;
-use crate::model::{Backup, Comparison, Ended, Gone, Item, Reading, Record, Schedule, Status};
+use crate::model::volumes::Volumes;
+use crate::model::{Backup, Comparison, Ended, Gone, Item, Outcome, Reading, Record, Schedule, Status};
 
 mod plan;
 #[cfg(test)]
@@ -28,6 +29,7 @@ pub(crate) struct TargetState {
     pub(crate) records: BTreeMap<String, Record>,
     /// What the last reading showed of the items that are watched. Boxed, because a map of one item has room for eleven.
     pub(crate) items: BTreeMap<String, Box<ItemState>>,
+    pub(crate) volumes: Arc<Volumes>,
     pub(crate) unreadable: Option<u64>,
     pub(crate) stale_locks: Option<u64>,
     pub(crate) free_bytes: Option<u64>,
@@ -105,7 +107,21 @@ impl TargetState {
         let is_fresh = |record: &Record| {
             record.last_success.is_some() && now.as_second() <= record.deadline && record.parts.is_whole()
         };
-        expected.peek().is_some() && expected.all(is_fresh)
+        expected.peek().is_some() && self.volumes.expired.is_empty() && expected.all(is_fresh)
+    }
+
+    /// Takes over the volumes of a reading, and gives each copy the times of its schedule.
+    pub(crate) fn read_volumes(&mut self, mut volumes: Volumes, reading: &Reading, plan: &Plan, now: Timestamp) {
+        for copy in volumes.copies.values_mut().flatten() {
+            let Some(item) = reading.items.get(&copy.item) else { continue };
+            let expected = plan.expectation(item, copy.backup.data_time());
+            copy.next = expected.schedule.next_after(expected.since).filter(|_| !item.paused);
+            if !copy.backup.is_good() && copy.backup.finished.duration_since(now) <= FAST_CLOCK {
+                let alone = Backup { started: copy.backup.started, ..Backup::new(copy.backup.finished, Outcome::Ok) };
+                copy.deadline = Some(Status::of(&Item { backups: vec![alone], ..Item::default() }, &expected).deadline);
+            }
+        }
+        self.volumes = Arc::new(volumes);
     }
 
     /// Takes over a reading.

@@ -62,7 +62,7 @@ fn a_new_claim_does_not_inherit_the_copy_of_an_old_one_with_its_name() {
 #[test]
 fn a_job_covers_nothing_before_it_has_succeeded() {
     let house = House::new(
-        "targets: {job: {runs: {}, covers: tank/data}}",
+        "targets: {job: {runs: {}, covers: tank/data, pool: usb}}",
         None,
         vec![dataset("tank/data/a", 1), dataset("tank/data2", 1)],
     );
@@ -74,7 +74,8 @@ fn a_job_covers_nothing_before_it_has_succeeded() {
 
 #[test]
 fn a_job_whose_backup_lacks_a_part_covers_only_up_to_the_last_whole_one() {
-    let house = House::new("targets: {job: {runs: {}, covers: tank/data}}", None, vec![dataset("tank/data", 1)]);
+    let house =
+        House::new("targets: {job: {runs: {}, covers: tank/data, pool: usb}}", None, vec![dataset("tank/data", 1)]);
     let backup = |time, names: &[&str]| {
         let parts = names.iter().map(|name| ((*name).to_owned(), crate::model::Part::default())).collect();
         Backup { parts: Some(Arc::new(parts)), ..Backup::new(at(time), Outcome::Ok) }

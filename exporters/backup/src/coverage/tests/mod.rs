@@ -116,7 +116,8 @@ impl House {
         let Known { holders, memory, .. } = &mut *lock(&self.coverage.known);
         let file_systems = self.coverage.machine.file_systems();
         let (host, claims) = (self.coverage.machine.host.as_str(), self.claims.as_deref());
-        let originals = Originals { host, file_systems: &file_systems, claims, datasets: &self.datasets };
+        let places = &self.coverage.machine.places(claims.unwrap_or_default());
+        let originals = Originals { host, places, file_systems: &file_systems, claims, datasets: &self.datasets };
         Judge {
             config: &self.coverage.config,
             holders,

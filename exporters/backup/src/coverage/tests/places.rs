@@ -36,7 +36,7 @@ fn a_backup_on_the_pool_of_its_original_is_no_copy() {
         ("", folder("/link"), &[], SAME),
         ("", folder("/usb/restic"), &[], OTHER),
         ("", folder("/mnt/nas/restic"), &[], OTHER),
-        ("", server("nas.lan"), &[], OTHER),
+        ("", server("nas.lan"), &[], UNKNOWN),
         ("offsite: true", server("s3.example.net"), &[], OFFSITE),
         ("", Storage::Cloud, &[], OFFSITE),
         ("", Storage::Unknown, &[], UNKNOWN),

@@ -165,6 +165,11 @@ impl PersistentVolumeClaim {
         self.metadata.annotations.provisioner.as_deref().is_some_and(|driver| SNAPSHOTS_ELSEWHERE.contains(&driver))
     }
 
+    /// Whether it says itself that it needs no backup.
+    pub(super) fn is_scratch(&self) -> bool {
+        self.with(None).is_scratch
+    }
+
     fn with(&self, volume: Option<&PersistentVolume>) -> Claim {
         let Metadata { uid, creation_timestamp, owner_references, annotations, .. } = &self.metadata;
         // What the claim says wins.

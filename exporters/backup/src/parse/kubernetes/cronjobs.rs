@@ -69,7 +69,11 @@ impl Work {
     /// Whether it has this label.
     #[must_use]
     pub fn has_label(&self, label: &str, value: &str) -> bool {
-        self.metadata.labels.get(label).is_some_and(|found| found == value)
+        self.label(label) == Some(value)
+    }
+
+    pub(crate) fn label(&self, label: &str) -> Option<&str> {
+        self.metadata.labels.get(label).map(String::as_str)
     }
 }
 

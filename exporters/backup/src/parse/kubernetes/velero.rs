@@ -11,11 +11,13 @@ use gjallarhorn_service::FailureKind;
 use jiff::tz::TimeZone;
 use serde::Deserialize;
 
-use super::claims::{self, PersistentVolumeClaim};
+use super::claims::PersistentVolumeClaim;
 use super::{Metadata, short};
+use crate::model::volumes::Volumes;
 use crate::model::{self, Gone, Item, Reading};
 
 mod backup;
+mod copies;
 mod history;
 mod location;
 #[cfg(test)]
@@ -76,6 +78,14 @@ impl Installation {
     /// The same, knowing all claims of the cluster. An empty list says nothing.
     #[must_use]
     pub fn reading_with(&self, claims: &[PersistentVolumeClaim]) -> Reading {
+        self.by_volume(claims).0
+    }
+
+    /// The same, and what is known of each volume.
+    pub(crate) fn by_volume(&self, claims: &[PersistentVolumeClaim]) -> (Reading, Volumes) {
+        let newest = self.backups.iter().max_by_key(|backup| backup.started());
+        let storage = location::storage(&self.locations, newest.map_or("", |backup| &backup.spec.storage_location));
+        let mut volumes = Volumes { storage: Some(storage), ..Volumes::default() };
         let mut reading = Reading { gone: Gone::Removed { except: BTreeSet::new() }, ..Reading::default() };
         for schedule in &self.schedules {
             let item = schedule.item(&mut reading);
@@ -86,6 +96,7 @@ impl Installation {
             ended.iter().map(|(name, runs)| (*name, History::of(runs, *name == BY_HAND))).collect();
         for (name, history) in &histories {
             let item = reading.items.entry((*name).to_owned()).or_default();
+            item.contents = copies::add(name, history, &self.locations, claims, &mut volumes);
             history.fill(item, &self.locations, claims);
             reading.notes.extend(history.notes(item.is_extra));
         }
@@ -93,9 +104,10 @@ impl Installation {
         let newest = || histories.iter().filter_map(|(_, history)| history.newest());
         let are_moved = newest().any(Run::has_uploads) && !newest().any(Run::has_snapshots);
         let snapshots = (!are_moved).then(|| SNAPSHOTS.to_owned());
-        reading.originals = claims::names(claims).map(|names| names.into_iter().chain(snapshots).collect());
+        let needed = claims.iter().filter(|claim| !claim.is_scratch()).map(|claim| claim.metadata.full_name());
+        reading.originals = (!claims.is_empty()).then(|| needed.chain(snapshots).collect());
         self.locations.iter().for_each(|location| location.add_to(&mut reading));
-        reading
+        (reading, volumes)
     }
 
     /// The Backups that have ended, by item. Those that run are noted in their items.

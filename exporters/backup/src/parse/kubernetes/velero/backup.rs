@@ -38,6 +38,8 @@ pub(super) struct Status {
     pub(super) phase: String,
     start_timestamp: Option<Timestamp>,
     completion_timestamp: Option<Timestamp>,
+    /// From then on Velero deletes it.
+    pub(super) expiration: Option<Timestamp>,
     errors: u64,
     pub(super) warnings: u64,
     failure_reason: Option<String>,

@@ -1,14 +1,13 @@
 //! The Backups of one item side by side: the parts of each, and the claims that they hold.
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::super::claims::PersistentVolumeClaim;
 use super::backup::Run;
 use super::location::{Location, storage};
-use super::volume::Volume;
-use crate::model::{Content, Held, Item, Part, Parts, Storage};
+use crate::model::{Content, Held, Item, Outcome, Part, Parts, Storage};
 
 /// The part that stands for all snapshots of a backup: no object says of which volumes they are.
 pub(super) const SNAPSHOTS: &str = "volume snapshots";
@@ -20,11 +19,11 @@ const LARGE: u64 = 1 << 30;
 
 /// The Backups of an item that have ended.
 pub(super) struct History<'a> {
-    runs: &'a [Run<'a>],
+    pub(super) runs: &'a [Run<'a>],
     /// The good ones with their places in `runs`, newest first.
     good: Vec<(usize, &'a Run<'a>)>,
     /// Whether they were made of different things, so that none says what another should hold.
-    is_mixed: bool,
+    pub(super) is_mixed: bool,
 }
 
 impl<'a> History<'a> {
@@ -41,7 +40,7 @@ impl<'a> History<'a> {
         self.good.first().map(|(_, run)| *run)
     }
 
-    fn last(&self) -> Option<&Run<'a>> {
+    pub(super) fn last(&self) -> Option<&Run<'a>> {
         self.runs.iter().max_by_key(|run| run.result.finished)
     }
 
@@ -50,7 +49,6 @@ impl<'a> History<'a> {
         item.backups = self.runs.iter().map(|run| run.result.clone()).collect();
         item.problem = self.last().and_then(Run::problem);
         item.sizes_vary = self.is_mixed;
-        item.contents = self.named(locations, claims);
         item.contents.extend(self.unnamed(locations, claims));
         if item.is_extra || self.is_mixed || self.is_without_objects() {
             return;
@@ -82,6 +80,12 @@ impl<'a> History<'a> {
             count => Some(format!("The Backup {name} has {count} warnings: {command} shows them.")),
         };
         let no_volumes = run.volumes.is_empty() && run.knows_volumes() && !run.has_snapshots();
+        let of_claims = run.volumes.iter().filter(|volume| volume.claim().is_some());
+        if of_claims.map(|volume| volume.bytes()).max() == Some(0) {
+            return Some(format!(
+                "All claims in the Backup {name} have 0 bytes. If they are not empty, Velero's node agent does not see their mounts."
+            ));
+        }
         match (warnings, no_volumes) {
             (Some(text), true) => Some(text + " It has the data of no volume. Velero skips hostPath volumes."),
             (None, true) => Some(format!("The Backup {name} has the data of no volume.")),
@@ -89,38 +93,13 @@ impl<'a> History<'a> {
         }
     }
 
-    /// For each claim, the newest good backup with its data.
-    fn named(&self, locations: &[Location], claims: &[PersistentVolumeClaim]) -> Vec<Content> {
-        let by_uid: HashMap<&str, _> = claims.iter().map(|claim| (claim.metadata.uid.as_str(), claim)).collect();
-        let name_of =
-            |volume: &Volume| volume.claim().or_else(|| Some(by_uid.get(volume.claim_uid()?)?.metadata.full_name()));
-        let current = self.good.iter().position(|(_, run)| run.knows_volumes()).unwrap_or(0);
-        let mut found: BTreeMap<String, (&Volume, usize)> = BTreeMap::new();
-        for (age, (_, run)) in self.good.iter().enumerate() {
-            for (volume, name) in run.volumes.iter().filter_map(|volume| Some((*volume, name_of(volume)?))) {
-                let newer = found.entry(name).or_insert((volume, age));
-                if newer.0.bytes() == 0 && volume.bytes() > 0 && newer.0.claim_uid() == volume.claim_uid() {
-                    *newer = (volume, age);
-                }
-            }
-        }
-        let content = |(name, (volume, age)): (String, (&Volume, usize))| {
-            let run = self.good[age].1;
-            Content {
-                held: Held::Claim { name, uid: volume.claim_uid().map(str::to_owned) },
-                time: run.result.data_time(),
-                is_current: age <= current || self.is_mixed,
-                storage: storage(locations, &run.backup.spec.storage_location),
-            }
-        };
-        found.into_iter().map(content).collect()
-    }
-
     /// The volumes of the newest good backup that no object names.
     fn unnamed(&self, locations: &[Location], claims: &[PersistentVolumeClaim]) -> Vec<Content> {
         let mut contents: Vec<Content> = Vec::new();
         let may_be_elsewhere = claims.iter().any(PersistentVolumeClaim::may_have_snapshots_elsewhere);
-        for (_, run) in self.good.iter().take(if self.is_mixed { WITH_PARTS } else { 1 }) {
+        let good = self.good.iter().map(|(_, run)| *run);
+        let incomplete = self.last().filter(|run| run.result.outcome == Outcome::Partial);
+        for run in good.chain(incomplete).take(if self.is_mixed { WITH_PARTS } else { 1 }) {
             let (spec, status) = (&run.backup.spec, &run.backup.status);
             let places = [
                 (!run.knows_volumes(), storage(locations, &spec.storage_location)),
