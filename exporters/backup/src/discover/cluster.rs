@@ -5,17 +5,22 @@ use std::path::Path;
 
 use gjallarhorn_service::secret::{Environment, SecretFile, environment};
 use gjallarhorn_service::{Failure, FailureKind, lock};
+use jiff::Timestamp;
 
 use super::jobs::Times;
 use super::proposal::{Proposal, scalar};
 use super::{Shared, unread};
+use crate::model::{Item, utc};
 use crate::parse::kubernetes::Metadata;
 use crate::parse::kubernetes::cronjobs::Work;
+use crate::parse::kubernetes::volumesnapshots::{VolumeSnapshot, reading};
 use crate::source::kubernetes::{MICROK8S, Selection, ask};
 use crate::source::{Paths, cronjobs, velero, volumesnapshots};
 
 /// Where an administrator's kubeconfig is, if there is no MicroK8s.
 const KUBECONFIGS: [&str; 3] = ["/root/.kube/config", "/etc/rancher/k3s/k3s.yaml", "/etc/kubernetes/admin.conf"];
+/// The values of `every` for snapshots, each after the most hours between two of them.
+const PACES: [(i64, &str); 3] = [(26, "24h"), (8 * 24, "7d"), (32 * 24, "31d")];
 /// The label that chooses CronJobs.
 const LABEL: &str = "backup=yes";
 
@@ -64,7 +69,7 @@ pub(super) fn of_cluster(access: &Access, findings: &Shared) {
         Ok((
             api.list::<Object>(&velero::SCHEDULES, all).await,
             api.list::<Work>(&cronjobs::CRONJOBS, all).await,
-            api.list::<Object>(&volumesnapshots::SNAPSHOTS, all).await,
+            api.list::<VolumeSnapshot>(&volumesnapshots::SNAPSHOTS, all).await,
         ))
     });
     let (schedules, cronjobs, snapshots) = match lists {
@@ -76,9 +81,7 @@ pub(super) fn of_cluster(access: &Access, findings: &Shared) {
         found(schedules, findings).into_iter().map(|one| one.metadata.namespace).collect();
     proposals.extend(namespaces.iter().map(|namespace| velero(namespace)));
     proposals.extend(of_cronjobs(&found(cronjobs, findings)));
-    if !found(snapshots, findings).is_empty() {
-        proposals.push(volume_snapshots());
-    }
+    proposals.extend(volume_snapshots(&found(snapshots, findings), utc(gjallarhorn_service::Timestamp::now())));
     for mut proposal in proposals {
         proposal.keys.extend(access.key.map(|path| ("kubeconfig", scalar(path))));
         lock(findings).others.push(proposal);
@@ -109,6 +112,7 @@ fn velero(namespace: &str) -> Proposal {
         kind: "velero",
         keys: if is_usual { Vec::new() } else { vec![("namespace", scalar(namespace))] },
         times: None,
+        settings: Vec::new(),
     }
 }
 
@@ -128,15 +132,34 @@ fn of_cronjobs(cronjobs: &[Work]) -> Option<Proposal> {
         kind: "cronjobs",
         keys: vec![("selector", scalar(LABEL))],
         times: None,
+        settings: Vec::new(),
     })
 }
 
-fn volume_snapshots() -> Proposal {
-    Proposal {
+/// A target for the claims whose snapshots are taken regularly. No further one is expected after one before an upgrade.
+fn volume_snapshots(snapshots: &[VolumeSnapshot], now: Timestamp) -> Option<Proposal> {
+    let items = reading(snapshots).items;
+    let (_, every) = items.values().filter_map(|item| pace(item, now)).max()?;
+    let by_hand: Vec<&str> =
+        items.iter().filter(|(_, item)| pace(item, now).is_none()).map(|(name, _)| name.as_str()).collect();
+    let retired = (!by_hand.is_empty())
+        .then(|| format!("retired: {}  # these get no regular snapshots", serde_json::Value::from(by_hand)));
+    Some(Proposal {
         name: "volumes".to_owned(),
         about: vec!["VolumeSnapshots. With most drivers they are on the same disks as their volumes.".to_owned()],
         kind: "volumesnapshots",
         keys: Vec::new(),
-        times: Some(Times::Unknown),
-    }
+        times: Some(Times::Every(every)),
+        settings: retired.into_iter().collect(),
+    })
+}
+
+/// The one of [`PACES`] that fits the last three snapshots, if they are evenly spaced and have not stopped.
+fn pace(item: &Item, now: Timestamp) -> Option<(i64, &'static str)> {
+    let mut times: Vec<i64> = item.backups.iter().map(|snapshot| snapshot.finished.as_second()).collect();
+    times.sort_unstable();
+    let [.., first, second, last] = times[..] else { return None };
+    let (gap, before) = (last - second, second - first);
+    let is_regular = (gap - before).abs() <= gap / 4 && now.as_second() - last <= 2 * gap;
+    PACES.into_iter().find(|(hours, _)| is_regular && gap <= hours * 3600)
 }

@@ -8,7 +8,7 @@ use jiff::tz::TimeZone;
 
 use super::cron_line::CronLine;
 use super::script::{Scripts, Work, text_of};
-use super::{Shared, unread};
+use super::{Shared, covers, unread};
 use crate::model::Schedule;
 use crate::model::schedule::time_zone;
 use crate::parse::calendar;
@@ -71,6 +71,7 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
     let is_local = has(&BY_HAND[1..]) && !has("usr/bin/gjallarhorn-exporter");
     let exporter = if is_local { BY_HAND } else { "gjallarhorn-exporter" };
     let mut search = Search { root: &root, exporter, scripts: Scripts::new(&root, MOST_FILES), findings };
+    lock(findings).mounts = covers::mounts(&root);
     search.timers();
     search.crontabs();
     search.periodic();

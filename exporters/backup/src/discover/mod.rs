@@ -13,6 +13,7 @@ use std::sync::{Arc, Mutex};
 use std::thread;
 use std::time::Duration;
 
+use gjallarhorn_host::mounts::Mount;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::{Failure, Timestamp, lock};
 
@@ -20,6 +21,7 @@ use crate::config::Config;
 use crate::source::Paths;
 
 mod cluster;
+mod covers;
 mod cron_line;
 mod folders;
 mod jobs;
@@ -45,6 +47,10 @@ pub(crate) struct Findings {
     pub(crate) jobs: Vec<Job>,
     /// The folders of restic repositories.
     pub(crate) repositories: Vec<String>,
+    /// The names of all ZFS datasets.
+    pub(crate) datasets: Vec<String>,
+    /// The file systems of this machine.
+    pub(crate) mounts: Vec<Mount>,
     pub(crate) others: Vec<Proposal>,
     /// What could not be read, and why.
     pub(crate) unread: Vec<String>,

@@ -18,6 +18,8 @@ pub(crate) struct Proposal {
     pub(crate) keys: Vec<(&'static str, String)>,
     /// When it is made; `None` if the source itself says it.
     pub(crate) times: Option<Times>,
+    /// More lines of its settings.
+    pub(crate) settings: Vec<String>,
 }
 
 /// A name of letters, digits, `-`, `_` and `.`.

@@ -2,34 +2,40 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Findings;
 use super::jobs::{Job, Times};
 use super::proposal::{Proposal, clean, scalar};
+use super::{Findings, covers};
 
 /// Names of folders that do not say what is backed up.
 const UNTELLING: &[&str] = &["backup", "backups", "repo", "restic"];
 
 /// Those of all jobs and repositories.
 pub(super) fn of_jobs(findings: &Findings) -> Vec<Proposal> {
-    let mut proposals: Vec<Proposal> = findings.jobs.iter().flat_map(recorded).collect();
+    let mut proposals: Vec<Proposal> = findings.jobs.iter().flat_map(|job| recorded(job, findings)).collect();
     proposals.extend(repositories(findings));
-    proposals.extend(findings.jobs.iter().filter_map(unrecorded));
+    proposals.extend(findings.jobs.iter().filter_map(|job| unrecorded(job, findings)));
     proposals
 }
 
 /// The jobs that `gjallarhorn-exporter run` records already.
-fn recorded(job: &Job) -> impl Iterator<Item = Proposal> {
+fn recorded(job: &Job, findings: &Findings) -> impl Iterator<Item = Proposal> {
     job.work.recorded_as.iter().map(|target| Proposal {
         name: target.clone(),
         about: vec![format!("Recorded by `gjallarhorn-exporter run`, started by {}.", job.file)],
         kind: "runs",
         keys: Vec::new(),
         times: Some(job.times.clone()),
+        // Of several targets of one job, nothing says which has what.
+        settings: if job.work.recorded_as.len() == 1 {
+            covers::setting(&job.work.originals, findings)
+        } else {
+            Vec::new()
+        },
     })
 }
 
 /// A job that leaves no trace that could be read.
-fn unrecorded(job: &Job) -> Option<Proposal> {
+fn unrecorded(job: &Job, findings: &Findings) -> Option<Proposal> {
     let programs = Vec::from_iter(job.work.programs.iter().copied());
     let mut about = vec![format!("{}, started by {}.", programs.join(" and "), job.file)];
     about.extend(job.work.reasons.iter().chain(&job.advice).cloned());
@@ -42,6 +48,7 @@ fn unrecorded(job: &Job) -> Option<Proposal> {
         kind: "runs",
         keys: Vec::new(),
         times: Some(job.times.clone()),
+        settings: covers::setting(&job.work.originals, findings),
     })
 }
 
@@ -97,5 +104,5 @@ fn repository(address: &str, jobs: &[&Job]) -> Proposal {
         [job, ..] if UNTELLING.contains(&folder) => clean(&job.name),
         _ => clean(folder),
     };
-    Proposal { name, about, kind: "restic", keys, times: Some(times) }
+    Proposal { name, about, kind: "restic", keys, times: Some(times), settings: Vec::new() }
 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use gjallarhorn_host::root::Root;
 use gjallarhorn_service::{Failure, FailureKind};
 
+use super::covers::{self, Original};
 use crate::parse::backup_program::{self, Repository, option};
 use crate::parse::shell::{self, Variables};
 use crate::parse::wrapper::{Command, wrapped};
@@ -30,6 +31,8 @@ pub(super) const UNREADABLE: [&str; 6] = ["azure:", "b2:", "gs:", "rclone:", "sf
 pub(crate) struct Work {
     /// The programs that it runs, other than restic with a repository that shows when it ran.
     pub(crate) programs: BTreeSet<&'static str>,
+    /// What these programs copy whole.
+    pub(crate) originals: Vec<Original>,
     /// The repositories of restic that it writes to.
     pub(crate) repositories: Vec<Repository>,
     /// Those that get no snapshot when nothing has changed.
@@ -132,6 +135,9 @@ impl<'r> Scripts<'r> {
             (Some((program, arguments)), _) => {
                 if !["restic", "rustic"].contains(&program) || !self.restic(arguments, variables, work, place) {
                     work.programs.insert(program);
+                    if !place.is_elsewhere {
+                        work.originals.extend(covers::originals(program, arguments));
+                    }
                     work.is_in_script |= place.is_in_script;
                 }
             }

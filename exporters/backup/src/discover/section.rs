@@ -136,6 +136,7 @@ impl Proposal {
             Some(Times::Unknown) => lines.push("every: 24h  # a guess: how often is it made?".to_owned()),
             None => {}
         }
+        lines.extend(self.settings.iter().cloned());
         lines
     }
 }

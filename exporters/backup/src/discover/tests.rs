@@ -169,3 +169,55 @@ fn a_cluster_shows_velero_cronjobs_and_snapshots_of_volumes() {
     assert_eq!(found, ["velero namespace velero", "cronjobs all namespaces"], "{text}");
     assert!(!text.contains("could be read"), "a kind that the cluster does not know is no failure: {text}");
 }
+
+#[test]
+fn only_regular_snapshots_of_volumes_are_expected_again() {
+    let printed = |snapshots: &[(&str, i64)]| {
+        let snapshot = |(claim, days): &(&str, i64)| {
+            let time = crate::model::utc(Timestamp::now()) - jiff::SignedDuration::from_hours(24 * days);
+            let metadata = serde_json::json!({"name": "a", "namespace": "home", "creationTimestamp": time.to_string()});
+            serde_json::json!({"metadata": metadata, "spec": {"source": {"persistentVolumeClaimName": claim}}, "status": {"readyToUse": true}})
+        };
+        let list = serde_json::json!({"items": Vec::from_iter(snapshots.iter().map(snapshot))});
+        let server = ApiServer::with(&[("/volumesnapshots", &list.to_string())]);
+        let (folder, findings) = (tempfile::tempdir().unwrap(), Shared::default());
+        of_cluster(&Access { file: Some(server.kubeconfig(folder.path())), key: None }, &findings);
+        section::text(findings.into_inner().unwrap(), &Config::default())
+    };
+    for by_hand in
+        [&[("db", 20)][..], &[("db", 0)], &[("db", 1), ("db", 3), ("db", 40)], &[("db", 20), ("db", 21), ("db", 22)]]
+    {
+        assert_eq!(targets(&printed(by_hand)), [], "{by_hand:?}");
+    }
+    let text = printed(&[("db", 20), ("mail", 3), ("mail", 10), ("mail", 17)]);
+    assert!(text.contains("every: 7d\n      retired: [\"home/db\"]"), "{text}");
+}
+
+#[test]
+fn a_job_covers_the_datasets_that_its_command_copies_whole() {
+    let mounts = ["tank", "tank/photos", "tank/documents", "usb"]
+        .map(|name| format!("1 1 0:1 / /{name} rw - zfs {name} rw\n"))
+        .concat();
+    for (command, expected) in [
+        ("syncoid tank/photos pi:backup/photos", "tank/photos"),
+        ("gjallarhorn-exporter run --target a -- syncoid -r --sshport 22 tank pi:backup", "tank"),
+        ("kopia snapshot create /tank/documents /tank/photos", "tank/documents tank/photos"),
+        ("rsync -a /tank/photos/ /usb", "tank/photos"),
+        ("borg create /usb::today /tank/photos", "tank/photos"),
+        ("syncoid tank pi:backup", ""),
+        ("syncoid pi:backup/photos tank/photos", ""),
+        ("syncoid pi:backup/photos tank/photos --sshport 22", ""),
+        ("syncoid -r --exclude=photos tank pi:backup", ""),
+        ("rsync -a /tank/photos/2026 /usb", ""),
+        ("ssh pi syncoid tank/photos nas:backup", ""),
+    ] {
+        let (folder, line) = (tempfile::tempdir().unwrap(), format!("1 2 * * * root {command}\n"));
+        let text =
+            discovered(folder.path(), &[("etc/cron.d/a", &line), ("proc/1/mountinfo", &mounts)], &Config::default());
+        assert_eq!(
+            parse::<File>("printed", &text).unwrap().backup.targets["a"].covers.join(" "),
+            expected,
+            "{command}"
+        );
+    }
+}

@@ -46,7 +46,17 @@ fn propose(datasets: &mut Datasets, now: Timestamp, findings: &Shared) {
     unreadable.iter().for_each(|(_, failure)| unread(findings, failure));
     let copies = survey::copies(&all, &surveys, now);
     let tops = tops(&copies, &surveys);
-    let own = all.keys().filter(|name| !name.contains('/')).filter_map(|pool| of_pool(pool, &surveys, &tops));
+    // One that was moved here has the snapshots of its old place, and gets no new ones.
+    let is_moved = |name: &str| {
+        surveys
+            .range(name.to_owned()..)
+            .filter(|(below, _)| path_below(below, name).is_some())
+            .all(|(_, survey)| survey.was_received())
+    };
+    let moved = surveys.keys().filter(|name| !copies.contains_key(name.as_str()) && is_moved(name));
+    let foreign: Copies<'_> = moved.map(|name| (name.as_str(), None)).chain(tops.clone()).collect();
+    lock(findings).datasets.extend(all.keys().cloned());
+    let own = all.keys().filter(|name| !name.contains('/')).filter_map(|pool| of_pool(pool, &surveys, &foreign));
     let received = tops.iter().map(|(copy, original)| of_copy(copy, *original));
     lock(findings).others.extend(own.chain(received));
 }
@@ -98,6 +108,7 @@ fn of_pool(pool: &str, surveys: &BTreeMap<String, Survey>, copies: &Copies<'_>) 
         kind: "zfs",
         keys,
         times: None,
+        settings: Vec::new(),
     })
 }
 
@@ -112,6 +123,7 @@ fn of_copy(copy: &str, original: Option<&str>) -> Proposal {
         kind: "zfs",
         keys,
         times: Some(Times::Unknown),
+        settings: Vec::new(),
     }
 }
 

@@ -16,6 +16,7 @@ use crate::source::kubernetes::testing::ApiServer;
 
 mod size;
 mod states;
+mod velero;
 
 const DAY: u64 = 86_400;
 /// 2026-12-18 12:00 UTC.

@@ -33,6 +33,7 @@ fn a_copy_is_a_target_with_the_schedule_of_its_replication() {
     ["tank", "tank/data", "odin/a", "odin/b"].iter().for_each(|dataset| hourly(&kernel, dataset));
     for (original, copy) in [("tank/data", "usb/data"), ("odin/a", "tank/odin/a"), ("odin/b", "tank/odin/b")] {
         kernel.replicate(original, copy);
+        kernel.set(copy, |one| one.creation = Some(NOON.unsigned_abs() - 86_400));
     }
     let expected = [
         r#"tank: zfs: dataset: tank recursive: true exclude: ["tank/odin"]"#,
@@ -40,4 +41,12 @@ fn a_copy_is_a_target_with_the_schedule_of_its_replication() {
         "usb-data: zfs: dataset: usb/data recursive: true replica-of: tank/data every: 24h",
     ];
     assert_eq!(printed(&kernel).0, expected.join(" "));
+}
+
+#[test]
+fn nothing_is_expected_of_a_dataset_that_was_moved_here() {
+    let kernel = Fake::new(&["tank", "usb", "old/archive"]);
+    hourly(&kernel, "old/archive");
+    kernel.replicate("old/archive", "tank/archive");
+    assert_eq!(printed(&kernel).0, "");
 }

@@ -83,9 +83,22 @@ fn the_property_layers_and_swap_are_scratch() {
 
 #[test]
 fn a_copy_is_told_from_a_dataset_that_was_moved_here() {
-    let kernel = Fake::new(&["tank", "tank/data", "tank/single", "usb", "odin/now", "odin/long-ago"]);
+    let kernel = Fake::new(&[
+        "tank",
+        "tank/data",
+        "tank/single",
+        "usb",
+        "odin/now",
+        "odin/long-ago",
+        "odin/today",
+        "odin/last-week",
+        "odin/weekly",
+    ]);
     hourly(&kernel, "tank/data", 2..6);
     hourly(&kernel, "tank/single", 2..3);
+    hourly(&kernel, "odin/today", 2..6);
+    hourly(&kernel, "odin/last-week", 150..154);
+    hourly(&kernel, "odin/weekly", 150..154);
     hourly(&kernel, "odin/now", 2..6);
     hourly(&kernel, "odin/long-ago", 2000..2004);
     for (original, copy) in [
@@ -94,11 +107,22 @@ fn a_copy_is_told_from_a_dataset_that_was_moved_here() {
         ("odin/now", "usb/from-odin"),
         ("odin/now", "usb/in-use"),
         ("odin/long-ago", "usb/archive"),
+        ("odin/today", "usb/sent-once"),
+        ("odin/last-week", "usb/sent-twice"),
+        ("odin/weekly", "usb/weekly"),
     ] {
         kernel.replicate(original, copy);
     }
+    for (copy, hours_ago) in
+        [("usb/from-odin", 24), ("usb/in-use", 24), ("usb/archive", 9000), ("usb/sent-twice", 152), ("usb/weekly", 320)]
+    {
+        kernel.set(copy, |one| one.creation = Some(NOON.unsigned_abs() - hours_ago * 3600));
+    }
     kernel.set("usb/in-use", |one| one.written = Some(5_000_000));
-    assert_eq!(those(&kernel, |one| one.usage == Usage::Received), ["usb/data", "usb/from-odin", "usb/single"]);
+    assert_eq!(
+        those(&kernel, |one| one.usage == Usage::Received),
+        ["usb/data", "usb/from-odin", "usb/single", "usb/weekly"]
+    );
 }
 
 #[test]

@@ -15,6 +15,8 @@ use crate::parse::snapshot_name::{Series, is_for_sending};
 
 /// A replication that has done nothing for so long has ended.
 const ENDED: SignedDuration = SignedDuration::from_hours(40 * 24);
+/// One that has just begun may pause for so long.
+const FIRST_PAUSE: SignedDuration = SignedDuration::from_hours(2 * 24);
 /// To read files changes their times. If more than this was written to a dataset since its last snapshot, it is in use (bytes).
 const ONLY_READ: u64 = 1024 * 1024;
 /// The newest snapshot of a copy is looked for among so many of the newest of each other dataset.
@@ -90,6 +92,19 @@ impl Survey {
         !self.guids.is_empty()
     }
 
+    /// Whether its snapshots came from another dataset.
+    pub(crate) fn was_received(&self) -> bool {
+        self.received.is_some()
+    }
+
+    /// Whether snapshots still arrive. All that came with a single `zfs send` are older than the dataset, and a move ends after a
+    /// few sends. So a pause may be at most twice as long as the time in which snapshots have arrived.
+    fn receives(&self, properties: &Properties, now: Timestamp) -> bool {
+        let Some((newest, created)) = self.received.zip(properties.creation.and_then(timestamp)) else { return false };
+        let pause = newest.duration_since(created).saturating_mul(2).clamp(FIRST_PAUSE, ENDED);
+        (newest > created || self.is_sent(now)) && now.duration_since(newest) < pause
+    }
+
     /// Whether a tool has lately sent it somewhere.
     pub(crate) fn is_sent(&self, now: Timestamp) -> bool {
         self.sent.is_some_and(|time| now.duration_since(time) < ENDED)
@@ -97,7 +112,7 @@ impl Survey {
 }
 
 /// The datasets that are copies, each with its original if that is among them. One that was moved here is none: it is written to, or
-/// has received nothing for long.
+/// receives nothing any more.
 pub(crate) fn copies<'a>(
     tree: &'a Tree,
     surveys: &'a BTreeMap<String, Survey>,
@@ -117,7 +132,7 @@ pub(crate) fn copies<'a>(
     let copies = unchanged.filter_map(|(name, properties, survey)| {
         let &(is_received, created, first) = first.get(survey.guids.first()?)?;
         let is_copy_of_it = (is_received, created) < (survey.received.is_some(), properties.creation);
-        let receives = survey.received.is_some_and(|time| now.duration_since(time) < ENDED);
+        let receives = survey.receives(properties, now);
         (is_copy_of_it || receives).then_some((name, is_copy_of_it.then_some(first)))
     });
     copies.collect()
