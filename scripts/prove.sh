@@ -207,7 +207,7 @@ needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' o
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out.
 step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
-  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
+  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
   GJALLARHORN_PEERS=newest
 step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
@@ -225,7 +225,7 @@ needs=$operator step "the chart's commands on a Kubernetes node" tests 'test(/^k
 needs=$operator step 'the operator on a Kubernetes node' tests 'test(/^kubernetes::/) - test(/^kubernetes::(advice|chart|disk_pressure|rights|secrets|argo_cd|flux)::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS" step 'Argo CD and Sealed Secrets on a Kubernetes node' tests 'test(/^kubernetes::(secrets|argo_cd)::/)'
 needs="$operator GJALLARHORN_SEALED_SECRETS GJALLARHORN_FLUX_CONTROLLERS" step 'Flux on a Kubernetes node' tests 'test(/^kubernetes::flux::/)'
-needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::velero|troubles::stores)::/)'
+needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
 step 'the pools on OpenZFS 2.1' tests 'test(/^guest::/) - test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm

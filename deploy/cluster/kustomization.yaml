@@ -10,3 +10,4 @@ resources:
   # - parts/oauth2-proxy.yaml
   # - parts/velero.yaml
   # - parts/offsite.yaml
+  # - parts/restore-drill.yaml

@@ -5,6 +5,7 @@
 #   node.sh run FOLDER COMMAND...                 run a command in it, with kubectl, helm, flux and ctr
 #   node.sh image FOLDER NAME PROGRAM [FILES]     make an image of a program with its libraries, that runs in a copy of the folder FILES
 #
+# If PROGRAM is a folder, it is the root of the image, and a pod has to name its command.
 # FOLDER has the files of the node, with its logs in FOLDER/log. Nothing outside is changed, and the node reaches no other network.
 # Pods get DNS, Services and volumes; a NetworkPolicy has no effect. Needs root, control groups of version 1, openssl, iproute2 and
 # micromamba. The programs are unpacked into the cache, not installed.
@@ -154,7 +155,7 @@ pack() { # NAME PROGRAM [FILES [ARGUMENT...]]: write image.tar
   local work=$folder/image digest libraries command argument
   rm -rf "$work"
   mkdir -p "$work/root/bin" "$work/root/share"
-  cp "$2" "$work/root/bin/"
+  if [ -d "$2" ]; then cp -a "$2/." "$work/root/"; else cp "$2" "$work/root/bin/"; fi
   libraries=$(ldd "$2" 2>/dev/null | grep -o '/[^ ]*' || true) # none if it is static
   [ -z "$libraries" ] || xargs cp --parents -L -t "$work/root" <<<"$libraries"
   [ -z "${3:-}" ] || cp -r "$3/." "$work/root/share/"

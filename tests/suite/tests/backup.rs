@@ -4,6 +4,7 @@
 #![expect(clippy::disallowed_methods, reason = "files are made for a backup, and a page is read for its commands")]
 
 mod cluster;
+mod drill;
 mod kopia;
 pub(crate) mod kubernetes;
 mod minio;

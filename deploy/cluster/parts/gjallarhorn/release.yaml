@@ -41,4 +41,4 @@ spec:
     # Rules for node_exporter, kube-state-metrics, cert-manager, Flux, Sealed Secrets, MinIO and Prometheus.
     monitoring: {rules: {house: [hosts, kubernetes, certificates, gitops, stores, watchers]}}
     # Remove the # when the parts velero and offsite run. Then you are notified if a backup is late.
-    # backup: {enabled: true, config: {targets: {cluster: {velero: {}}, offsite: {cronjobs: {selector: backup=yes}}}}}
+    # backup: {enabled: true, config: {targets: {cluster: {velero: {}, pool: tank}, offsite: {cronjobs: {selector: backup=yes}}}}}

@@ -50,7 +50,7 @@ fn a_kopia_server_is_read_and_a_file_restored() -> Result<()> {
     let programs = given.with_file_name("");
     let shell = Program::new("shell", "bash").args(["-euxc", &script]).within(folder.path()).env("HOME", folder.path());
     let shell = shell.env("PATH", format!("{}:{}", programs.display(), std::env::var("PATH")?));
-    shell.env("KOPIA_PASSWORD", "word").run(DEFAULT_TIMEOUT)?;
+    shell.env("KOPIA_PASSWORD", "word").env("KOPIA_CHECK_FOR_UPDATES", "false").run(DEFAULT_TIMEOUT)?;
     assert_eq!(fs::read_to_string(path("restored.jpg"))?, "a cat");
     Ok(())
 }
