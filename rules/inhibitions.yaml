@@ -136,6 +136,9 @@ inhibit_rules:
   - source_matchers: [alertname=~"Backup(Lost|Empty)"]
     target_matchers: [alertname="BackupPartMissing"]
     equal: [instance, target, item]
+  - source_matchers: [alertname="BackupClaimRecreated"]
+    target_matchers: [alertname="BackupPartMissing"]
+    equal: [instance, target, part]
   # Why the data has dropped out of this target.
   - source_matchers: [alertname=~"Backup(PartMissing|Lost|Empty|Shrunk|ScheduleRemoved)"]
     target_matchers: [alertname="BackupDataDropped"]

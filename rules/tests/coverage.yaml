@@ -188,3 +188,83 @@ tests:
                 The backups are still watched, but nobody notices datasets that are in none of them.
               condition: 'gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1'
               runbook_url: /runbooks/BackupCoverageUnknown
+
+  - name: a last copy that expires within a week
+    interval: 15m
+    input_series:
+      - {series: 'backup_data_expiry_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db"}', values: 450000x4}
+      - {series: 'backup_data_expiry_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/later"}', values: 700000x4}
+      - {series: 'backup_data_expiry_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/renewed"}', values: 0x4}
+    alert_rule_test:
+      - alertname: BackupCopyExpiring
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, type: claim, data: web/db}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupCopyExpiring/warning/gjallarhorn-exporter/odin/claim/web/db\ninterval 900"
+              summary: "odin: the last copy of claim web/db expires in 5 days"
+              over: "odin: claim web/db, expiry alert cleared"
+              action: "Back it up again, with a Schedule whose `ttl` outlasts its next run."
+              description: "Velero deletes that Backup, and no new one is expected before."
+              condition: 'floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7'
+              runbook_url: /runbooks/BackupCopyExpiring
+
+  - name: a claim that was created anew names the last Backup of the earlier one
+    interval: 15m
+    input_series:
+      - {series: 'backup_data_recreated_smaller{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db",target="cluster"}', values: 1x4}
+      - {series: 'backup_data_recreated_smaller{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/restored",target="cluster"}', values: 0x4}
+      - {series: 'backup_data_predecessor_expiry_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db",velero_backup="nightly-20261218010000"}', values: 1800147600x4}
+    alert_rule_test:
+      - alertname: BackupClaimRecreated
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: cluster, type: claim, data: web/db, part: web/db}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupClaimRecreated/warning/gjallarhorn-exporter/odin/claim/web/db\ninterval 900"
+              summary: "odin: claim web/db was created anew with far less data. Restore it?"
+              over: "odin: claim web/db, new claim alert cleared"
+              action: "Restore it from the Backup nightly-20261218010000 before 17 Jan. If it was on purpose, set `usual-since` of the target to that day."
+              description: "Its earlier data is lost when the older Backups expire."
+              condition: 'backup_data_recreated_smaller == 1'
+              runbook_url: /runbooks/BackupClaimRecreated
+
+  - name: one alert asks for the pool of a target
+    interval: 15m
+    input_series:
+      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db",state="unknown",reason="storage",target="cluster"}', values: 1x4}
+      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/mail",state="unknown",reason="storage",target="cluster"}', values: 1x4}
+      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/wiki",state="unknown",reason="part",target="nas"}', values: 1x4}
+    alert_rule_test:
+      - alertname: BackupPoolUnknown
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: cluster}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupPoolUnknown/info/gjallarhorn-exporter/odin/cluster\ninterval 900"
+              summary: "cluster: its backups may be on the same disks as the data. Set its pool"
+              over: "cluster: unknown pool alert cleared"
+              action: "Add `pool: POOL`, `pool: HOST:POOL` or `offsite: true` to the target on odin."
+              description: "Until then its data does not count as covered. You are told only once."
+              condition: 'count by (job, instance, target) (backup_data_state{reason="storage"})'
+              runbook_url: /runbooks/BackupPoolUnknown
+
+  - name: the volumes that failed are named
+    interval: 15m
+    input_series:
+      - {series: 'backup_last_result{job="gjallarhorn-exporter",instance="odin",target="cluster",item="nightly",result="partial"}', values: 1x4}
+      - {series: 'backup_part_failed{job="gjallarhorn-exporter",instance="odin",target="cluster",item="nightly",part="web/db"}', values: 1x4}
+      - {series: 'backup_part_failed{job="gjallarhorn-exporter",instance="odin",target="cluster",item="nightly",part="web/mail"}', values: 1x4}
+    alert_rule_test:
+      - alertname: BackupIncomplete
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: cluster, item: nightly, result: partial}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupIncomplete/warning/gjallarhorn-exporter/odin/cluster/nightly\ninterval 900"
+              summary: "cluster: last backup of nightly lacks web/db and more"
+              over: "cluster: nightly, incomplete backup alert cleared"
+              action: "Read the log of the backup job for the first error, and start it again."
+              description: "Some files or volumes are missing in the newest backup. Older ones are not affected. Failed volumes: web/db web/mail"
+              condition: 'backup_last_result{result=~"partial|failed"} == 1'
+              runbook_url: /runbooks/BackupIncomplete

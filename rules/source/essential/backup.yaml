@@ -81,6 +81,10 @@ groups:
         {{ $too_small := query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds
         and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1`
         $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
+      failed_parts: >-
+        query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"
+      name_failed_parts: >-
+        {{ with ${failed_parts} }} Failed volumes:{{ range . }} {{ .Labels.part }}{{ end }}{{ end }}
       # `$files`: the newest backup has some.
       files: >-
         {{ $files := query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
@@ -126,7 +130,7 @@ groups:
             If the data is lost now, everything since the last good backup is lost with it.
             {{- if $too_small }} Newer backups were made, but hold almost nothing and do not count.
             {{- else if and (eq $kind "restic") $labels.item }} If restic does run: a new host name in each run needs `group-by: paths`, and
-            `--skip-if-unchanged` leaves no snapshot.{{ end }}
+            `--skip-if-unchanged` leaves no snapshot.{{ end }}${name_failed_parts}
           runbook_url: /runbooks/BackupOverdue
 
       - alert: BackupNeverSucceeded
@@ -223,10 +227,11 @@ groups:
             ${span}
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
             {{ $labels.target }}: last backup{{ with $labels.item }} of ${item}{{ end }}
-            {{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
+            {{ with and (ne $result "failed") (${failed_parts}) }}lacks {{ reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}
+            {{- else }}{{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
             {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
             , the last good one is {{ template "span" (. | first | value) }} old
-            {{- else }}. Read the log of its job{{ end }}
+            {{- else }}. Read the log of its job{{ end }}{{ end }}
           over: >-
             {{ $labels.target }}: {{ with $labels.item }}${item}, {{ end }}incomplete backup alert cleared
           action: >-
@@ -234,7 +239,7 @@ groups:
           description: >-
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
             {{ if eq $result "failed" }}Nothing can be restored from the newest backup.{{ else }}Some files or volumes are missing in
-            the newest backup.{{ end }} Older ones are not affected.
+            the newest backup.{{ end }} Older ones are not affected.${name_failed_parts}
           runbook_url: /runbooks/BackupIncomplete
 
       - alert: BackupShrunk
@@ -527,7 +532,7 @@ groups:
           runbook_url: /runbooks/BackupStoreUnavailable
 
   # Claims and datasets, each with its copies. `data` is the name, and `reason` stays as it was at first. There may be hundreds of these
-  # alerts for months, so they have a group of their own, and their texts ask Prometheus nothing.
+  # alerts for months, so they have a group of their own, and the texts of the common ones ask Prometheus nothing.
   - name: gjallarhorn-backup-coverage
     terms:
       lists: role="backup",source=~"claims|datasets"
@@ -545,6 +550,8 @@ groups:
         or ${open} and on (job, instance, type) label_replace(gjallarhorn_source_up{${lists}} == 1, "type", "$1", "source", "(.*)s")
         unless on (job, instance, type, data) backup_data_state
         unless on (job, instance) gjallarhorn_series_dropped{role="backup"} > 0
+      # Velero has been read for this claim.
+      judged: ${open} and on (job, instance, type, data) backup_data_expiry_timestamp_seconds
       not_covered: backup_data_state{state=~"none|dropped|late"} == 1
       covered: backup_data_state{state="covered"} == 1
       # Parts of texts.
@@ -553,6 +560,7 @@ groups:
         {{ if eq $labels.reason "host-path" }}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool" }}its copies are on the same pool
         {{- else if eq $labels.reason "excluded" }}{{ or $labels.target "the backup" }} excludes it
+        {{- else if eq $labels.reason "part" }}its backup is empty or failed
         {{- else if eq $labels.reason "not-replicated" }}it is not replicated with its parent
         {{- else }}no watched backup includes it{{ end }}
       mark_as_scratch: >-
@@ -603,6 +611,75 @@ groups:
             This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the
             default storage of MicroK8s. You are told only once.
           runbook_url: /runbooks/BackupMissing
+
+      - alert: BackupCopyExpiring
+        # The value is the days that are left.
+        numbers: {days: 7}
+        settings: {threshold: days, limits: {days: 1 to 90 days before the expiry}}
+        for: 15m
+        expr: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < ${days}
+        identity: [job, instance, type, data]
+        healthy: backup_data_expiry_timestamp_seconds and on (job, instance, type, data) ${covered}
+        removed: |-
+          ${data_gone}
+          or ${judged}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: the last copy of ${data} expires {{ if lt $value 2.0 }}within 2{{ else }}in {{ $value }}{{ end }} days
+          over: >-
+            {{ stripPort $labels.instance }}: ${data}, expiry alert cleared
+          action: >-
+            Back it up again, with a Schedule whose `ttl` outlasts its next run.
+          description: >-
+            Velero deletes that Backup, and no new one is expected before.
+          runbook_url: /runbooks/BackupCopyExpiring
+
+      - alert: BackupClaimRecreated
+        # With the label `part` it holds back BackupPartMissing for the same claim.
+        expr: label_replace(backup_data_recreated_smaller == 1, "part", "$1", "data", "(.*)")
+        condition: backup_data_recreated_smaller == 1
+        identity: [job, instance, type, data]
+        healthy: backup_data_recreated_smaller
+        removed: |-
+          ${data_gone}
+          or ${judged}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: ${data} was created anew with far less data. Restore it?
+          over: >-
+            {{ stripPort $labels.instance }}: ${data}, new claim alert cleared
+          action: >-
+            Restore it{{ range query (printf `backup_data_predecessor_expiry_timestamp_seconds{instance=%q,data=%q}` $labels.instance $labels.data) }}
+            from the Backup {{ .Labels.velero_backup }}{{ if .Value }} before {{ (toTime .Value).Format "2 Jan" }}{{ end }}{{ end }}. If it was on purpose,
+            set `usual-since` of the target to that day.
+          description: >-
+            Its earlier data is lost when the older Backups expire.
+          runbook_url: /runbooks/BackupClaimRecreated
+
+      - alert: BackupPoolUnknown
+        # One for each target, however much data it has. After a restart the two lists do not come at the same time.
+        for: 1h
+        expr: count by (job, instance, target) (backup_data_state{reason="storage"})
+        identity: [job, instance, target]
+        healthy: backup_data_state unless on (job, instance) gjallarhorn_source_up{${lists}} == 0
+        clears_after: 10m
+        removed: on (job, instance) gjallarhorn_build_info unless on (job, instance) gjallarhorn_source_up{${lists}} == 0
+        labels:
+          severity: info
+        annotations:
+          summary: >-
+            {{ $labels.target }}: its backups may be on the same disks as the data. Set its pool
+          over: >-
+            {{ $labels.target }}: unknown pool alert cleared
+          action: >-
+            Add `pool: POOL`, `pool: HOST:POOL` or `offsite: true` to the target on {{ stripPort $labels.instance }}.
+          description: >-
+            Until then its data does not count as covered. You are told only once.
+          runbook_url: /runbooks/BackupPoolUnknown
 
       - alert: BackupCoverageUnknown
         # The list of claims or datasets. The label `state` stays as it was at first.

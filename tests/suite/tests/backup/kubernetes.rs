@@ -7,7 +7,7 @@ use gjallarhorn_suite::contract::golden;
 use super::cluster::{KUBECONFIG, Node, rights};
 use super::*;
 
-const VELERO: &str = "backup: {targets: {cluster: {velero: {kubeconfig: KUBECONFIG}}}}";
+const VELERO: &str = "backup: {targets: {cluster: {velero: {kubeconfig: KUBECONFIG}, pool: 'nas:tank'}}}";
 const ALL_KINDS: &str = "
 backup:
   targets:
@@ -27,6 +27,8 @@ impl Node {
             .collect();
         assert_eq!(commands, ["kubectl -n home label cronjob postgres-dump backup=yes"], "{found}");
         self.server.shell(&commands.join("\n"))?;
+        assert!(!found.contains("volumesnapshots"), "single snapshots are not expected again: {found}");
+        let found = found + "\n    volumes: {volumesnapshots: {kubeconfig: KUBECONFIG}, every: 24h}\n";
         // The exporter reads this file on the machine itself.
         self.configure(&found.replace(&format!("/{KUBECONFIG}"), "KUBECONFIG"))
     }

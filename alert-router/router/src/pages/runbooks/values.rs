@@ -25,7 +25,7 @@ enum Source {
 use Source::{Claim, Dataset, Guid, Host, Label, Member, Namespace};
 
 const WITH_GUID: &str = "ZfsPoolDegraded ZfsRedundancyExhausted ZfsDeviceErrors ZfsDiskSlow ZfsSpareFailed";
-const UNCOVERED: &str = "BackupMissing BackupDataDropped";
+const UNCOVERED: &str = "BackupMissing BackupDataDropped BackupCopyExpiring";
 const WORKLOADS: &str = "AppDown AppUpdateFailed AppOutOfMemory VolumeFull CronJobFailing";
 
 /// The runbooks (`Zfs*`: all that begin so), the text that ends with the placeholder, and its value.
