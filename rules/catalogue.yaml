@@ -76,6 +76,13 @@ alerts:
     rules:
     - severity: warning
       wait: 3600
+  BackupClaimRecreated:
+    set: essential
+    file: backup
+    host_label: instance
+    rules:
+    - severity: warning
+      wait: 0
   BackupCopiesMissing:
     set: optional
     file: backup
@@ -88,6 +95,30 @@ alerts:
         (sum by(asset) (max by(instance,asset,place) (last_over_time(backup_asset_fresh_copies[1h]) unless (last_over_time(backup_asset_fresh_copies[1h]) and on() up unless on(job,instance) up)) and on(asset) backup_asset_fresh_copies) < on(asset) max by(asset) (backup_asset_needed_copies)),"alert_id","/","asset","place")
         or (label_replace((gjallarhorn:current{alertname="BackupCopiesMissing"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupCopiesMissing"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupCopiesMissing"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="BackupCopiesMissing"}) and on(asset) backup_asset_fresh_copies
         and on(asset) backup_asset_needed_copies
+  BackupCopyExpiring:
+    set: essential
+    file: backup
+    host_label: instance
+    numbers:
+      days:
+        default: 7.0
+        min: 1.0
+        max: 90.0
+        whole: true
+        unit: days before the expiry
+        suffixes:
+        - days
+        - day
+        - d
+    threshold: days
+    rules:
+    - severity: warning
+      wait: 900
+      observed: |-
+        label_join(floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < <<days>>,"alert_id","/","job","instance","type","data")
+        or gjallarhorn:current{alertname="BackupCopyExpiring"} and on(job,instance,type,data) (backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"} == 1)
+      annotations:
+        condition: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < <<days>>{{range printf `gjallarhorn:no_data{alertname="BackupCopyExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   BackupCoverageUnknown:
     set: essential
     file: backup
@@ -282,6 +313,19 @@ alerts:
         or gjallarhorn:current{alertname="BackupPaused"} and on(job,instance,target,item) (backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
       annotations:
         condition: time() - backup_deadline_timestamp_seconds > <<days>> * 86400 and on (job, instance, target, item) backup_paused == 1{{range printf `gjallarhorn:no_data{alertname="BackupPaused",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+  BackupPoolUnknown:
+    set: essential
+    file: backup
+    host_label: instance
+    subject:
+      kind: backup
+      label: target
+    rules:
+    - severity: info
+      wait: 3600
+      observed: |-
+        label_join(count by(job,instance,target) (backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
+        or (label_replace((gjallarhorn:current{alertname="BackupPoolUnknown"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupPoolUnknown"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupPoolUnknown"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"}) and on(job,instance,target) (backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0)
   BackupScheduleRemoved:
     set: essential
     file: backup

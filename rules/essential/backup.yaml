@@ -274,7 +274,7 @@ groups:
       condition: backup_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
       description: |-
         {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}
+        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}overdue backup alert cleared'
       runbook_url: /runbooks/BackupOverdue
@@ -328,13 +328,13 @@ groups:
       condition: backup_last_result{result=~"partial|failed"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupIncomplete",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
       description: |-
         {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
-        {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.
+        {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
       summary: |-
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{else}}. Read the log of its job{{end}}
+        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{else}}. Read the log of its job{{end}}{{end}}
   - alert: BackupShrunk
     expr: gjallarhorn:alert:value{alertname="BackupShrunk"}
     labels:
@@ -531,6 +531,30 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
+      label_join(floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7,"alert_id","/","job","instance","type","data")
+      or gjallarhorn:current{alertname="BackupCopyExpiring"} and on(job,instance,type,data) (backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"} == 1)
+    labels:
+      alert_group: gjallarhorn-backup-coverage
+      alertname: BackupCopyExpiring
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(label_replace(backup_data_recreated_smaller == 1,"part","$1","data","(.*)"),"alert_id","/","job","instance","type","data")
+      or gjallarhorn:current{alertname="BackupClaimRecreated"} and on(job,instance,type,data) (backup_data_recreated_smaller)
+    labels:
+      alert_group: gjallarhorn-backup-coverage
+      alertname: BackupClaimRecreated
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(count by(job,instance,target) (backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
+      or (label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"}) and on(job,instance,target) (backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0)
+    labels:
+      alert_group: gjallarhorn-backup-coverage
+      alertname: BackupPoolUnknown
+      severity: info
+  - record: gjallarhorn:check
+    expr: |-
       label_join(label_replace(max by(job,instance,source,state) (gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1),"type","$1","source","(.*)s"),"alert_id","/","job","instance","source")
       or gjallarhorn:current{alertname="BackupCoverageUnknown"} and on(job,instance,source) (gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="ok"} == 1)
     labels:
@@ -539,10 +563,12 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-backup-coverage"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
+      gjallarhorn:current{alertname=~"BackupPoolUnknown"} and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
       or gjallarhorn:current{alertname=~"BackupCoverageUnknown"} and on(job,instance,source) gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"} == 1
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing"} and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 1,"type","$1","source","(.*)s") unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing"} and on(job,instance,type,data) (backup_data_state{state=~"scratch|copy"} == 1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"} == 1)
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 1,"type","$1","source","(.*)s") unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type,data) (backup_data_state{state=~"scratch|copy"} == 1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"} == 1)
+      or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type,data) backup_data_expiry_timestamp_seconds
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: removed
@@ -637,7 +663,7 @@ groups:
       runbook_url: /runbooks/BackupDataDropped
       summary: |-
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupMissing
     expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted{alertname="BackupMissing"} >= 900
     labels:
@@ -653,7 +679,49 @@ groups:
       runbook_url: /runbooks/BackupMissing
       summary: |-
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
-        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+        {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
+  - alert: BackupCopyExpiring
+    expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted{alertname="BackupCopyExpiring"} >= 900
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Back it up again, with a Schedule whose `ttl` outlasts its next run.
+      condition: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7{{range printf `gjallarhorn:no_data{alertname="BackupCopyExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      description: Velero deletes that Backup, and no new one is expected before.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopyExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, expiry alert cleared'
+      runbook_url: /runbooks/BackupCopyExpiring
+      summary: '{{stripPort $labels.instance}}: the last copy of {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within 2{{else}}in {{$value}}{{end}} days'
+  - alert: BackupClaimRecreated
+    expr: gjallarhorn:alert:value{alertname="BackupClaimRecreated"}
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Restore it{{range query (printf `backup_data_predecessor_expiry_timestamp_seconds{instance=%q,data=%q}` $labels.instance $labels.data)}} from the Backup {{.Labels.velero_backup}}{{if .Value}} before {{(toTime .Value).Format "2 Jan"}}{{end}}{{end}}. If it was on purpose, set `usual-since` of the target to that day.
+      condition: backup_data_recreated_smaller == 1{{range printf `gjallarhorn:no_data{alertname="BackupClaimRecreated",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      description: Its earlier data is lost when the older Backups expire.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupClaimRecreated",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, new claim alert cleared'
+      runbook_url: /runbooks/BackupClaimRecreated
+      summary: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} was created anew with far less data. Restore it?'
+  - alert: BackupPoolUnknown
+    expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"} and gjallarhorn:alert:lasted{alertname="BackupPoolUnknown"} >= 3600
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: info
+    annotations:
+      action: 'Add `pool: POOL`, `pool: HOST:POOL` or `offsite: true` to the target on {{stripPort $labels.instance}}.'
+      condition: count by (job, instance, target) (backup_data_state{reason="storage"}){{range printf `gjallarhorn:no_data{alertname="BackupPoolUnknown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      description: Until then its data does not count as covered. You are told only once.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPoolUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      over: '{{$labels.target}}: unknown pool alert cleared'
+      runbook_url: /runbooks/BackupPoolUnknown
+      summary: '{{$labels.target}}: its backups may be on the same disks as the data. Set its pool'
   - alert: BackupCoverageUnknown
     expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted{alertname="BackupCoverageUnknown"} >= 3600
     labels:

@@ -232,16 +232,16 @@ tests:
   - name: one alert asks for the pool of a target
     interval: 15m
     input_series:
-      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db",state="unknown",reason="storage",target="cluster"}', values: 1x4}
-      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/mail",state="unknown",reason="storage",target="cluster"}', values: 1x4}
-      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/wiki",state="unknown",reason="part",target="nas"}', values: 1x4}
+      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db",state="unknown",reason="storage",target="cluster"}', values: 1x5}
+      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/mail",state="unknown",reason="storage",target="cluster"}', values: 1x5}
+      - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/wiki",state="unknown",reason="part",target="nas"}', values: 1x5}
     alert_rule_test:
       - alertname: BackupPoolUnknown
-        eval_time: 1h
+        eval_time: 1h15m
         exp_alerts:
           - exp_labels: {severity: info, job: gjallarhorn-exporter, instance: odin, target: cluster}
             exp_annotations:
-              evidence: "fault 3600 3600 BackupPoolUnknown/info/gjallarhorn-exporter/odin/cluster\ninterval 900"
+              evidence: "fault 4500 4500 BackupPoolUnknown/info/gjallarhorn-exporter/odin/cluster\ninterval 900"
               summary: "cluster: its backups may be on the same disks as the data. Set its pool"
               over: "cluster: unknown pool alert cleared"
               action: "Add `pool: POOL`, `pool: HOST:POOL` or `offsite: true` to the target on odin."
