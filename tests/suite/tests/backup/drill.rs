@@ -34,7 +34,8 @@ impl Cluster {
         cluster.shell(&format!(
             r#"cp -r '{velero}' "$work/root" && cd "$work/root" && mkdir bin && mkdir -m 1777 tmp
                cp "$(which busybox)" "$(which kubectl)" bin/ && bin/busybox --list | grep -vx busybox | xargs -I% ln -s busybox bin/%
-               {{ ldd bin/kubectl || true; }} | {{ grep -o '/[^ ]*' || true; }} | xargs -r cp --parents -L -t ."#
+               # kubectl needs the dynamic loader.
+               ldd /bin/true | grep -o '/[^ ]*' | xargs cp --parents -L -t ."#
         ))?;
         cluster.node.add_image("localhost/velero:1", &cluster.folder.path().join("root"), None)?;
         cluster.shell(&format!(
