@@ -202,7 +202,7 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, type: claim, data: web/db}
             exp_annotations:
               evidence: "fault 3600 3600 BackupCopyExpiring/warning/gjallarhorn-exporter/odin/claim/web/db\ninterval 900"
-              summary: "odin: the last copy of claim web/db expires in 5 days"
+              summary: "odin: last copy of claim web/db expires in 5 days. Back it up"
               over: "odin: claim web/db, expiry alert cleared"
               action: "Back it up again, with a Schedule whose `ttl` outlasts its next run."
               description: "Velero deletes that Backup, and no new one is expected before."
@@ -236,6 +236,7 @@ tests:
       - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/mail",state="unknown",reason="storage",target="cluster"}', values: 1x5}
       - {series: 'backup_data_state{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/wiki",state="unknown",reason="part",target="nas"}', values: 1x5}
     alert_rule_test:
+      - {alertname: BackupPoolUnknown, eval_time: 45m, exp_alerts: []}
       - alertname: BackupPoolUnknown
         eval_time: 1h15m
         exp_alerts:
@@ -262,9 +263,18 @@ tests:
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: cluster, item: nightly, result: partial}
             exp_annotations:
               evidence: "fault 3600 3600 BackupIncomplete/warning/gjallarhorn-exporter/odin/cluster/nightly\ninterval 900"
-              summary: "cluster: last backup of nightly lacks web/db and more"
+              summary: "cluster: last backup of nightly lacks web/db and more. Read its log"
               over: "cluster: nightly, incomplete backup alert cleared"
               action: "Read the log of the backup job for the first error, and start it again."
               description: "Some files or volumes are missing in the newest backup. Older ones are not affected. Failed volumes: web/db web/mail"
               condition: 'backup_last_result{result=~"partial|failed"} == 1'
               runbook_url: /runbooks/BackupIncomplete
+
+  - name: a claim that was restored and is backed up every night
+    interval: 15m
+    input_series:
+      - {series: 'backup_data_recreated_smaller{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db",target="cluster"}', values: 0x4}
+      - {series: 'backup_data_expiry_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",type="claim",data="web/db"}', values: 0x4}
+    alert_rule_test:
+      - {alertname: BackupClaimRecreated, eval_time: 1h, exp_alerts: []}
+      - {alertname: BackupCopyExpiring, eval_time: 1h, exp_alerts: []}

@@ -227,7 +227,7 @@ groups:
             ${span}
             {{ $result := $labels.result }}{{ range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item) }}{{ $result = .Labels.result }}{{ end -}}
             {{ $labels.target }}: last backup{{ with $labels.item }} of ${item}{{ end }}
-            {{ with and (ne $result "failed") (${failed_parts}) }}lacks {{ reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}
+            {{ with and (ne $result "failed") (${failed_parts}) }}lacks {{ reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part }}{{ if gt (len .) 1 }} and more{{ end }}. Read its log
             {{- else }}{{ if eq $result "failed" }}failed{{ else }}is incomplete{{ end }}
             {{- with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item) -}}
             , the last good one is {{ template "span" (. | first | value) }} old
@@ -627,7 +627,7 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            {{ stripPort $labels.instance }}: the last copy of ${data} expires {{ if lt $value 2.0 }}within 2{{ else }}in {{ $value }}{{ end }} days
+            {{ stripPort $labels.instance }}: last copy of ${data} expires {{ if lt $value 2.0 }}within 2{{ else }}in {{ $value }}{{ end }} days. Back it up
           over: >-
             {{ stripPort $labels.instance }}: ${data}, expiry alert cleared
           action: >-
