@@ -154,7 +154,7 @@ impl Backup {
         let state = Arc::new(state);
         *lock(&target.state) = (Arc::clone(&state), Some(now));
         if let Some((coverage, found)) = found {
-            coverage.learn(&target.name, found, &state);
+            coverage.learn(&target.name, found, &state, now);
         }
         if state.records != before.records || !target.is_stored.load(Ordering::Relaxed) {
             target.is_stored.store(self.memory.store(&target.name, &state.records), Ordering::Relaxed);

@@ -210,12 +210,18 @@ impl Coverage {
     }
 
     /// Takes over what was found, once the state of the target has the same reading.
-    pub(crate) fn learn(&self, target: &str, found: Found, state: &TargetState) {
+    pub(crate) fn learn(&self, target: &str, found: Found, state: &TargetState, now: Timestamp) {
         let mut known = lock(&self.known);
+        let was_unread = known.holders.get(target).is_some_and(Holder::is_unread);
         if let Some(holder) = known.holders.get_mut(target) {
             holder.read = Some(holder.holdings(found, state, self.lasts));
         }
         known.judged = None;
+        // The lists may have come first, and after `once` no further one comes.
+        if was_unread && !known.holders.values().any(Holder::is_unread) {
+            drop(known);
+            self.store(now);
+        }
     }
 
     fn rows(&self, known: &mut Known, now: Timestamp) -> Vec<Row> {

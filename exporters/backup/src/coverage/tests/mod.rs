@@ -109,7 +109,12 @@ impl House {
         };
         let found = self.coverage.find(target, &mut reading);
         state.read(reading, &plan, at(NOW));
-        self.coverage.learn(target, found, &state);
+        self.coverage.learn(
+            target,
+            found,
+            &state,
+            Timestamp::at(Duration::from_secs(NOW.unsigned_abs()), Duration::ZERO),
+        );
     }
 
     fn rows(&self, now: i64) -> Vec<Row> {

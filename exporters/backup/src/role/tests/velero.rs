@@ -106,11 +106,15 @@ impl Cluster {
         }
     }
 
-    /// An hour after noon of a day.
-    fn seen(&self, number: i64) -> Seen {
+    fn server(&self) -> ApiServer {
         let lists: Vec<_> =
             self.lists.iter().map(|(name, items)| (*name, json!({"items": items}).to_string())).collect();
-        let server = ApiServer::with(&Vec::from_iter(lists.iter().map(|(name, list)| (*name, list.as_str()))));
+        ApiServer::with(&Vec::from_iter(lists.iter().map(|(name, list)| (*name, list.as_str()))))
+    }
+
+    /// An hour after noon of a day.
+    fn seen(&self, number: i64) -> Seen {
+        let server = self.server();
         let (folder, now) = (self.folder.path(), at(day(number) + 3600));
         let stage = stage(
             folder,
@@ -241,4 +245,19 @@ fn the_jobs_of_a_drill_are_the_verifications_of_its_schedule() {
         seen.lacks("backup_verified_timestamp_seconds{target=t,item=other}");
         assert_eq!(seen.0.matches("backup_verify_failed_timestamp_seconds{").count(), usize::from(end == "Failed"));
     }
+}
+
+#[test]
+fn a_copy_is_stored_when_its_target_is_read_after_the_list_of_claims() {
+    let mut cluster = Cluster::new(&["db"]);
+    cluster.backup("nightly", 0, &[("db", MIB)]);
+    let folder = cluster.folder.path();
+    let access = format!("{{kubeconfig: {}}}", cluster.server().kubeconfig(folder));
+    let away = format!("{{velero: {{kubeconfig: {}/missing}}}}", folder.display());
+    let stage = stage(folder, &format!("{{coverage: {access}, targets: {{t: {away}}}}}"));
+    stage.rounds(at(NOON));
+    let mut source: crate::source::velero::Config = parse("velero", &access).unwrap();
+    stage.role.read(&stage.role.targets[0], &mut source, at(NOON)).unwrap();
+    cluster.lists.insert("/backups", Vec::new());
+    cluster.seen(0).has("data=home/db,state=dropped");
 }
