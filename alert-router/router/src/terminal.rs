@@ -11,7 +11,7 @@ const LIMIT_BYTES: u64 = 4096;
 
 /// Prints an answer; a reader that went away is no failure.
 pub fn print(text: &str) {
-    let _ = io::stdout().write_all(text.as_bytes());
+    gjallarhorn_setup::show::print(text);
 }
 
 /// Asks for a text. Without an answer, `usual` is used, which is shown in brackets.

@@ -5,7 +5,7 @@ use std::fs;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
-use gjallarhorn_service::setup::{Groups, Right, Setup, SetupError, Step, current, indented};
+use gjallarhorn_service::setup::{Groups, Right, Setup, SetupError, Step, current};
 
 use crate::access;
 use crate::parse::answer::Device;
@@ -31,11 +31,9 @@ pub(crate) fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
         return if current(&path)?.as_ref() == Some(&text) { Ok(Vec::new()) } else { remove(setup) };
     }
     setup.print(&format!(
-        "\nThe service may not open /dev/{}, so it cannot see whether the CPU is throttled.{} {} will be:\n\n{}",
+        "\nThe service may not open /dev/{}, so it cannot see whether the CPU is throttled.{} It gets a rule of udev.\n",
         device.name(),
         access::warning(device).map(|warning| format!(" {warning}")).unwrap_or_default(),
-        path.display(),
-        indented(&text)
     ))?;
     let trigger = format!("udevadm trigger --settle --name-match={}", device.name());
     Ok(vec![Step::Write(path, text), Step::run(RELOAD), Step::run(trigger)])

@@ -4,9 +4,8 @@
 //! that [`section`] writes is replaced or removed. Any other was edited by a person, so it stays, and the caller shows the
 //! person what to write there.
 
-use std::ops::Range;
-
 use gjallarhorn_service::config::parse;
+use gjallarhorn_setup::yaml;
 
 use super::{Config, deprecated};
 use crate::names::DEFAULT_SENDER;
@@ -50,10 +49,14 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
         if before == wanted {
             continue;
         }
-        let place = find(&edited.text, name).or_else(|| find(&edited.text, deprecated::old_name(name)?));
+        let text = &edited.text;
+        let place = yaml::section(text, name).or_else(|| yaml::section(text, deprecated::old_name(name)?));
         let changed = match place.clone() {
-            Some(place) if SHARED.contains(&name) && before.is_empty() => add_key(&edited.text, place, &wanted),
-            place => replace(&edited.text, place, &before, &wanted),
+            None => yaml::with_keys(text, &[], &wanted),
+            Some(_) if SHARED.contains(&name) && before.is_empty() => {
+                wanted.split_once('\n').and_then(|(_, key)| yaml::with_keys(text, &[name], key))
+            }
+            Some(place) => is_own(&text[place.clone()], &before).then(|| yaml::put(text, place, &wanted)),
         };
         copy(new, &mut reached, name);
         // The last word has the parser: unusual YAML is left to the person.
@@ -61,7 +64,7 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
             Some(text) => edited.text = text,
             None => {
                 copy(old, &mut reached, name);
-                let line = place.map(|place| edited.text[..place.start].lines().count() + 1);
+                let line = place.map(|place| edited.text[..place.start].matches('\n').count() + 1);
                 edited.left.push(Left { line, wanted });
             }
         }
@@ -74,59 +77,16 @@ pub fn edit(text: &str, old: &Config, new: &Config) -> Edited {
 pub fn without_own_sections(text: &str, old: &Config) -> Config {
     let mut config = old.clone();
     for name in sections() {
-        if find(text, name).is_some_and(|place| text[place] == section(old, name)) {
+        if yaml::section(text, name).is_some_and(|place| is_own(&text[place], &section(old, name))) {
             copy(&Config::default(), &mut config, name);
         }
     }
     config
 }
 
-/// The text with another section, or `None` if a person has edited it.
-fn replace(text: &str, place: Option<Range<usize>>, before: &str, wanted: &str) -> Option<String> {
-    match place {
-        Some(place) if text[place.clone()] == *before => {
-            Some(format!("{}{wanted}{}", &text[..place.start], &text[place.end..]))
-        }
-        Some(_) => None,
-        None => {
-            let gap = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
-            Some(format!("{text}{gap}{wanted}"))
-        }
-    }
-}
-
-/// The text with the one key of the section `wanted` added to a person's section.
-fn add_key(text: &str, place: Range<usize>, wanted: &str) -> Option<String> {
-    let (key, section) = (wanted.lines().nth(1)?.trim(), &text[place.clone()]);
-    let mut lines = section.split_inclusive('\n');
-    let head = lines.next()?;
-    let (at, added) = match head.split('#').next()?.find('{') {
-        Some(brace) => (brace + 1, format!("{key}, ")),
-        None => {
-            let first_key = lines.find(|line| !line.trim().is_empty() && !line.trim().starts_with('#'));
-            let indent = first_key.map_or("  ", |line| &line[..line.len() - line.trim_start().len()]);
-            (head.len(), format!("{indent}{key}{}", if head.ends_with("\r\n") { "\r\n" } else { "\n" }))
-        }
-    };
-    let (before, after) = text.split_at(place.start + at);
-    Some(format!("{before}{added}{after}"))
-}
-
-/// The lines of a section: from its key to the last line that belongs to it.
-fn find(text: &str, name: &str) -> Option<Range<usize>> {
-    let mut place: Option<Range<usize>> = None;
-    let mut at = 0;
-    for line in text.split_inclusive('\n') {
-        let start = at;
-        at += line.len();
-        match &mut place {
-            None if line.strip_prefix(name).is_some_and(|rest| rest.starts_with(':')) => place = Some(start..at),
-            Some(place) if line.starts_with([' ', '\t']) || line.starts_with("- ") => place.end = at,
-            Some(_) if !line.trim().is_empty() => break,
-            _ => {}
-        }
-    }
-    place
+/// Whether these lines are the ones that `setup` has written, with whatever line breaks.
+fn is_own(lines: &str, written: &str) -> bool {
+    lines.lines().eq(written.lines())
 }
 
 fn copy(from: &Config, to: &mut Config, name: &str) {
@@ -260,7 +220,7 @@ mod tests {
             assert_eq!(edited.text, text);
             assert_eq!(edited.left.len(), 1, "{text}");
             assert_eq!(edited.left[0].wanted, "endpoint:\n  bearer_token_files: [/etc/gjallarhorn/token]\n");
-            assert_eq!(edited.left[0].line, text.starts_with("endpoint").then_some(1), "{text}");
+            assert_eq!(edited.left[0].line, (!text.starts_with('{')).then_some(1), "{text}");
         }
     }
 

@@ -1,12 +1,9 @@
-//! Commands, systemd, and waiting.
+//! The services of this machine.
 
-use std::ffi::OsStr;
 use std::path::PathBuf;
-use std::process::{Command, Stdio};
-use std::time::Duration;
 
-use anyhow::{Context, Result, bail};
-use gjallarhorn_service::{Timestamp, bounded, runtime};
+use gjallarhorn_service::bounded;
+pub(super) use gjallarhorn_setup::system::{restart, run, systemctl, until};
 
 use crate::names::{is_this_machine, without_port};
 
@@ -15,37 +12,6 @@ pub(super) const PROMETHEUS_UNITS: &[&str] = &["prometheus.service"];
 pub(super) const ALERTMANAGER_UNITS: &[&str] = &["prometheus-alertmanager.service", "alertmanager.service"];
 pub(super) const NODE_EXPORTER_UNITS: &[&str] =
     &["prometheus-node-exporter.service", "node_exporter.service", "node-exporter.service"];
-
-/// Between two looks while waiting.
-const PAUSE: Duration = Duration::from_millis(500);
-/// How many lines of a failed command are shown.
-const LAST_LINES: usize = 15;
-
-/// Runs a command without input, for at most so many seconds, and returns its output.
-///
-/// # Errors
-/// It fails; the error has the end of what it printed.
-pub(super) fn run(seconds: u32, words: &[impl AsRef<OsStr>]) -> Result<String> {
-    let shown = words.iter().map(|word| word.as_ref().to_string_lossy()).collect::<Vec<_>>().join(" ");
-    let mut command = Command::new("timeout");
-    // In the foreground, it gets Ctrl-C too.
-    command.args(["--foreground", &seconds.to_string()]).args(words).stdin(Stdio::null());
-    let output = command.env("DEBIAN_FRONTEND", "noninteractive").output().with_context(|| format!("run {shown}"))?;
-    let text = String::from_utf8_lossy(&output.stdout).into_owned();
-    if output.status.code() == Some(124) {
-        bail!("`{shown}` did not end within {seconds} s");
-    } else if !output.status.success() {
-        let all = format!("{text}\n{}", String::from_utf8_lossy(&output.stderr));
-        let lines: Vec<&str> = all.lines().filter(|line| !line.trim().is_empty()).collect();
-        bail!("`{shown}` failed:\n    {}", lines[lines.len().saturating_sub(LAST_LINES)..].join("\n    "));
-    }
-    Ok(text)
-}
-
-/// Runs `systemctl`.
-pub(super) fn systemctl(words: &[&str]) -> Result<String> {
-    run(300, &[&["systemctl"], words].concat())
-}
 
 /// A service that is installed.
 #[derive(Clone, Copy, Debug)]
@@ -110,22 +76,6 @@ impl CommandLine {
     pub(super) fn is_on_loopback(&self) -> bool {
         let mut addresses = self.values("--web.listen-address").peekable();
         addresses.peek().is_some() && addresses.all(|address| is_this_machine(without_port(address)))
-    }
-}
-
-/// Looks until there is something to see; `None` after so many seconds.
-pub(super) fn until<T>(seconds: u64, mut look: impl FnMut() -> Option<T>) -> Option<T> {
-    let began = Timestamp::now();
-    loop {
-        let found = look();
-        if found.is_some() || began.elapsed().as_secs() >= seconds {
-            return found;
-        }
-        let pause = async {
-            tokio::time::sleep(PAUSE).await;
-            anyhow::Ok(())
-        };
-        runtime::block_on(pause).ok()?;
     }
 }
 

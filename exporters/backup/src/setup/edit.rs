@@ -1,7 +1,7 @@
 //! Pure: adds targets to a configuration file. Not a byte of the rest changes.
 
-use gjallarhorn_service::config::parse;
-use gjallarhorn_service::setup::{BEGIN, ConfigFile, END, appended};
+use gjallarhorn_service::setup::ConfigFile;
+use gjallarhorn_setup::yaml::with_marked_keys;
 
 use crate::config::Config;
 use crate::discover::NewTarget;
@@ -17,30 +17,12 @@ fn lines(targets: &[NewTarget]) -> String {
 
 /// The text of the file with further targets; `None` if it would then mean anything else than it did, and these targets.
 pub(super) fn with_targets(file: &ConfigFile<'_, Config>, new: &[NewTarget]) -> Option<String> {
-    let mut expected = file.section.clone();
-    expected.targets.extend(parse::<Config>("", &format!("targets:\n{}", lines(new))).ok()?.targets);
-    let edited = inserted(file.text, new)?;
-    ((file.section_in)(&edited)? == expected).then_some(edited)
-}
-
-/// The text with the targets below the `targets:` that is there, or with a new section at its end.
-fn inserted(text: &str, new: &[NewTarget]) -> Option<String> {
-    if !text.lines().any(|line| line.starts_with("backup:")) {
-        return Some(appended(text, &section(new)));
-    }
-    let mut rest = text.split_inclusive('\n').skip_while(|line| !line.starts_with("backup:"));
-    rest.by_ref().find(|line| line.trim_start().starts_with("targets:"))?;
-    let rest: Vec<&str> = rest.collect();
-    let is_key = |line: &&&str| !line.trim().is_empty() && !line.trim_start().starts_with('#');
-    let first = rest.iter().find(is_key)?;
-    let indent = &first[..first.len() - first.trim_start().len()];
-    let block: String = lines(new).lines().map(|line| format!("{indent}{}\n", line.get(4..).unwrap_or(line))).collect();
-    let (before, after) = text.split_at(text.len() - rest.concat().len());
-    Some(format!("{before}{indent}{BEGIN}\n{block}{indent}{END}\n{after}"))
+    with_marked_keys(file.text, &["backup", "targets"], &lines(new)).filter(|text| (file.section_in)(text).is_some())
 }
 
 #[cfg(test)]
 mod tests {
+    use gjallarhorn_service::config::parse;
     use gjallarhorn_service::setup::without_additions;
 
     use super::*;
@@ -81,6 +63,7 @@ mod tests {
     fn targets_are_added_and_removed_without_a_change_to_the_rest() {
         for (text, expected) in [
             ("", &["photos"][..]),
+            ("backup:\n  interval: 1h\n", &["photos"]),
             ("# only a comment", &["photos"]),
             ("zfs: {interval: 1m}\n", &["photos"]),
             ("backup:\n  interval: 1h\n  targets:   # mine\n    dumps:\n      runs: {}\n", &["dumps", "photos"]),
@@ -103,7 +86,6 @@ mod tests {
         for text in [
             "backup: {targets: {dumps: {runs: {}}}}\n",
             "backup:\n  targets: {dumps: {runs: {}}}\n",
-            "backup:\n  interval: 1h\n",
             "backup:\n  targets:\n    photos: {runs: {}, every: 1h}\n",
             "zzz: 1\n",
         ] {

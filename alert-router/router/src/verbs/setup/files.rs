@@ -2,16 +2,19 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use gjallarhorn_service::secret::{Secret, SecretFile, environment};
+use gjallarhorn_service::secret::Secret;
+use gjallarhorn_setup::disk;
+use gjallarhorn_setup::plan::{self, Kind};
 use nix::unistd::Group;
 use ring::rand::{SecureRandom as _, SystemRandom};
+use serde::{Deserialize, Serialize};
 
-use super::disk::{self, Rights};
 use crate::config::edit::{Edited, Left, edit};
 use crate::config::{self, Config};
+use crate::serve::reload::Source;
 use crate::targets::setup::Setup;
 use crate::verbs::print;
 
@@ -21,72 +24,38 @@ const GROUP: &str = "gjallarhorn";
 /// The first line of a new configuration file.
 pub(super) const HEADER: &str = "# Written by `gjallarhorn-router setup`, which keeps what you change here.\n";
 
-/// One change to the files of this machine.
-#[derive(Clone, Debug)]
-pub(super) enum Change {
-    /// Write a secret.
-    Secret(PathBuf, Secret),
-    /// Write the configuration.
-    Text(PathBuf, String),
-    /// Delete a file.
-    Remove(PathBuf),
+/// Who must read a file again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Reader {
+    Systemd,
+    Router,
+    /// The servers read their flags only at a start.
+    PrometheusFlags,
+    AlertmanagerFlags,
+    Alertmanager,
+    Prometheus,
+    /// Prometheus, which watches its lists of targets.
+    Discovery,
+    Grafana,
 }
 
-impl Change {
-    /// The file.
-    #[must_use]
-    pub(super) fn path(&self) -> &Path {
-        match self {
-            Change::Secret(path, _) | Change::Text(path, _) | Change::Remove(path) => path,
-        }
-    }
+/// A file in a plan.
+pub(super) type File = plan::File<Reader>;
 
-    /// Whether the file is not as it should be.
-    #[must_use]
-    pub(super) fn is_needed(&self) -> bool {
-        match self {
-            Change::Secret(path, secret) => {
-                let is_same =
-                    SecretFile::new(path.display().to_string()).read(&environment).is_ok_and(|old| old == *secret);
-                !is_same || Rights::of(path) != group().ok().map(Rights::private)
-            }
-            Change::Text(..) => true,
-            Change::Remove(path) => path.exists(),
-        }
-    }
+/// The configuration as it is now; the defaults if there is no such file.
+pub(super) fn config(path: &Path) -> Result<Config> {
+    let path = path.exists().then(|| path.to_owned());
+    Source { path, ..Source::default() }.read().map_err(|error| anyhow!("{error}"))
+}
 
-    /// What will happen, with the new text unless it is a secret.
-    #[must_use]
-    pub(super) fn preview(&self) -> String {
-        match self {
-            Change::Secret(path, _) => format!("--- {} (root:{GROUP} 0640)\n(a secret)\n", path.display()),
-            Change::Text(path, text) => format!("--- {}\n{text}", path.display()),
-            Change::Remove(path) => format!("--- {} is deleted\n", path.display()),
-        }
-    }
-
-    /// Does it.
-    ///
-    /// # Errors
-    /// The file cannot be written or deleted.
-    pub(super) fn apply(&self) -> Result<()> {
-        match self {
-            Change::Secret(path, secret) => {
-                disk::replace(path, &format!("{}\n", secret.reveal()), Rights::private(group()?))?
-            }
-            Change::Text(path, text) => {
-                disk::replace(path, text, Rights::of(path).unwrap_or(Rights::private(group()?)))?
-            }
-            Change::Remove(path) => disk::remove(path)?,
-        }
-        let done = if matches!(self, Change::Remove(_)) { "deleted" } else { "wrote" };
-        print(&format!("{done} {}\n", self.path().display()));
-        Ok(())
-    }
+/// The configuration with a new text, or deleted.
+pub(super) fn config_file(path: &Path, text: Option<String>) -> Result<File> {
+    let file = File::new(path, Kind::Shared, Reader::Router, "the router's configuration", text)?;
+    Ok(file.with_rights(disk::rights(path).unwrap_or(disk::private(group()?))))
 }
 
 /// The group of the service, or that of root if there is none.
-pub(super) fn group() -> Result<u32> {
+fn group() -> Result<u32> {
     Ok(Group::from_name(GROUP).context("look up the group of the service")?.map_or(0, |group| group.gid.as_raw()))
 }
 
@@ -104,27 +73,27 @@ pub(super) fn new_token() -> Result<Secret> {
 ///
 /// # Errors
 /// `new` has no target, or a mistake.
-pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) -> Result<(Vec<Change>, Edited)> {
+pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) -> Result<(Vec<File>, Edited)> {
     if new.remote_targets().next().is_none() {
         bail!("nothing was changed: no target for alerts was named. Discord, mail, ntfy, Slack or Telegram is needed");
     }
     if let Some(complaint) = config::check(new, false).first() {
         bail!("{complaint}");
     }
-    let mut changes: Vec<Change> =
-        setup.secrets.iter().map(|(path, secret)| Change::Secret(path.clone(), secret.clone())).collect();
-    for token in new.endpoint.bearer_token_files.iter().map(|file| PathBuf::from(file.to_string())) {
-        let is_old = old.endpoint.bearer_token_files.iter().any(|file| Path::new(&file.to_string()) == token);
-        if !is_old && !token.exists() && changes.iter().all(|change| change.path() != token) {
-            changes.push(Change::Secret(token, new_token()?));
+    let secret =
+        |path: &Path, about, secret: &Secret| File::secret(path, Reader::Router, about, secret.reveal(), group()?);
+    // The last answer counts.
+    let given = setup.secrets.iter().rev().map(|(path, given)| secret(path, "the secret that you gave", given));
+    let mut files = given.collect::<Result<Vec<_>>>()?;
+    for file in &new.endpoint.bearer_token_files {
+        let token = PathBuf::from(file.to_string());
+        if !old.endpoint.bearer_token_files.contains(file) && !token.exists() {
+            files.push(secret(&token, "the token with which alerts are sent to the router", &new_token()?)?);
         }
     }
-    let text = disk::read(path)?;
-    let edited = edit(text.as_deref().unwrap_or(HEADER), old, new);
-    if text.as_ref() != Some(&edited.text) {
-        changes.push(Change::Text(path.to_owned(), edited.text.clone()));
-    }
-    Ok((changes, edited))
+    let edited = edit(disk::read(path)?.as_deref().unwrap_or(HEADER), old, new);
+    files.push(config_file(path, Some(edited.text.clone()))?);
+    Ok((plan::needed(files), edited))
 }
 
 /// Says what only a person can change in the file.

@@ -1,12 +1,11 @@
 //! `setup`: asks for targets, checks them, writes configuration and secrets, restarts the service and rings the phone.
 //!
-//! [`questions`] makes the new configuration; each kind of target asks its own. [`files`] writes it, [`service`] restarts the
+//! [`questions`] makes the new configuration; each kind of target asks its own. [`files`] plans its files, [`service`] restarts the
 //! router, and [`alertmanager`] says what Alertmanager needs. Nothing is written before all questions are answered.
 //!
 //! With the names of hosts, [`host`] sets up Prometheus, Alertmanager and Grafana on this machine too.
 
 mod alertmanager;
-mod disk;
 mod files;
 mod first_target;
 mod host;
@@ -14,8 +13,6 @@ mod partner;
 mod questions;
 mod servers;
 mod service;
-#[doc(hidden)] // For its fuzz target.
-pub mod yaml;
 
 use std::path::Path;
 use std::process::ExitCode;
@@ -23,16 +20,20 @@ use std::process::ExitCode;
 use anyhow::{Result, bail};
 use gjallarhorn_service::runtime;
 use gjallarhorn_service::secret::SecretFile;
+use gjallarhorn_setup::plan::{self, Kind};
+#[doc(hidden)] // It was released here.
+pub use gjallarhorn_setup::yaml;
+use gjallarhorn_setup::{apply, disk, show};
 
 use super::cli::{Options, SetupOptions};
 pub use super::receiver::receiver;
-use super::{FAILED, WRONG, complain, print, send_test, serve};
+use super::{FAILED, WRONG, complain, print, send_test, serve, system};
 use crate::config::Config;
 use crate::config::edit::{edit, without_own_sections};
 use crate::serve::reload::{DEFAULT_FILE, Source};
 use crate::targets::setup::Setup;
 use crate::terminal::ask_yes;
-use files::{Change, HEADER};
+use files::{File, HEADER, Reader};
 
 const LOGIN: &str = "
 Other machines can read the router's pages. To start a maintenance or close an alert there, a browser needs a code, once:
@@ -90,8 +91,7 @@ fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> R
     if let Err(error) = host::set_up(path, old, &Options { listen: Vec::new(), ..options.clone() }, &servers_only) {
         print(&format!("warning: {error:#}\n"));
     }
-    let source = Source { path: Some(path.to_owned()).filter(|path| path.exists()), ..Source::default() };
-    set_up(path, &source.read().map_err(|error| anyhow::anyhow!("{error}"))?, options, flags)
+    set_up(path, &files::config(path)?, options, flags)
 }
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
@@ -119,16 +119,15 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
     let text = disk::read(path)?.unwrap_or_default();
     let kept = without_own_sections(&text, old);
     let edited = edit(&text, old, &kept);
-    let mut changes = Vec::new();
-    if edited.text == HEADER {
-        changes.push(Change::Remove(path.to_owned()));
-    } else if edited.text != text {
-        changes.push(Change::Text(path.to_owned(), edited.text));
-    }
+    let rest = Some(edited.text).filter(|rest| rest != HEADER && path.exists());
+    let mut changes = vec![files::config_file(path, rest)?];
     let in_use = kept.secret_files();
     let is_own =
         |file: &&&SecretFile| Path::new(&file.to_string()).parent() == path.parent() && !in_use.contains(*file);
-    changes.extend(old.secret_files().iter().filter(is_own).map(|file| Change::Remove(file.to_string().into())));
+    for file in old.secret_files().iter().filter(is_own) {
+        changes.push(File::new(file.to_string().as_ref(), Kind::Secret, Reader::Router, "", None)?);
+    }
+    let changes = plan::needed(changes);
     if changes.is_empty() {
         print(&format!("Nothing to remove: {} has no section as `setup` writes it.\n", path.display()));
         return Ok(());
@@ -140,40 +139,27 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
 }
 
 /// Changes the files and restarts the service. False if the person said no.
-fn carry_out(path: &Path, changes: &[Change], flags: &SetupOptions) -> Result<bool> {
-    let changes: Vec<&Change> = changes.iter().filter(|change| change.is_needed()).collect();
-    let has_service = path == Path::new(DEFAULT_FILE) && service::is_enabled();
-    if flags.dry_run {
-        changes.iter().for_each(|change| print(&change.preview()));
-        if has_service && !changes.is_empty() {
-            print(&format!("--- systemctl restart {}\n", service::UNIT));
-        }
-        return Ok(true);
-    }
+fn carry_out(path: &Path, changes: &[File], flags: &SetupOptions) -> Result<bool> {
     if changes.is_empty() {
         print("Nothing has to be changed.\n");
         return Ok(true);
     }
-    if !flags.yes && !confirm(&changes, has_service)? {
-        print("Nothing was changed.\n");
-        return Ok(false);
+    let has_service = path == DEFAULT_FILE && system::systemctl(&["is-enabled", service::UNIT]).is_ok();
+    print(&if flags.dry_run { changes.iter().map(show::whole).collect() } else { show::changes(changes, false) });
+    if flags.dry_run && has_service {
+        print(&format!("--- systemctl restart {}\n", service::UNIT));
     }
-    changes.iter().try_for_each(|change| change.apply())?;
-    if !has_service {
+    let question = if has_service { "Change them and restart the service?" } else { "Change them?" };
+    if !show::is_agreed(flags.dry_run, flags.yes, || ask_yes(question, true))? {
+        return Ok(flags.dry_run);
+    }
+    apply::write_all(changes)?;
+    if has_service {
+        service::restart(&files::config(path)?)?;
+    } else {
         print(&format!("No service that reads {} is enabled here, so restart the router yourself.\n", path.display()));
-        return Ok(true);
     }
-    let source = Source { path: Some(path.to_owned()).filter(|path| path.exists()), ..Source::default() };
-    let config = source.read().map_err(|error| anyhow::anyhow!("{error}"))?;
-    service::restart(&config)?;
     Ok(true)
-}
-
-fn confirm(changes: &[&Change], has_service: bool) -> Result<bool> {
-    print("\nThese files will be changed:\n");
-    changes.iter().for_each(|change| print(&format!("  {}\n", change.path().display())));
-    let restart = if has_service { " and restart the service" } else { "" };
-    ask_yes(&format!("Change them{restart}?"), true)
 }
 
 /// Sends one message of each severity and asks whether the phone rang.

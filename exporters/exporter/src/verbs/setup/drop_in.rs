@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use gjallarhorn_service::setup::{Right, Step, current, indented};
+use gjallarhorn_service::setup::Right;
+use gjallarhorn_setup::plan::File;
 
 use crate::registry::{ROLES, Settings};
 
 /// The folder of the drop-in, below the root of the host. It may have those of others too.
-const FOLDER: &str = "etc/systemd/system/gjallarhorn-exporter.service.d";
+pub(super) const FOLDER: &str = "etc/systemd/system/gjallarhorn-exporter.service.d";
 const HEAD: &str = "\
 # Written by `gjallarhorn-exporter setup`, and deleted by `setup --undo`. For settings of your own:
 # systemctl edit gjallarhorn-exporter
@@ -20,22 +21,9 @@ pub(super) fn needed(root: &Path, settings: &Settings) -> BTreeSet<Right> {
     ROLES.iter().flat_map(|kind| (kind.rights)(settings, root)).collect()
 }
 
-/// The steps that give the service exactly these rights, and their description; `None` if it has them.
-pub(super) fn change(root: &Path, rights: &BTreeSet<Right>) -> anyhow::Result<Option<(Vec<Step>, String)>> {
-    let (path, text) = (root.join(FOLDER).join("setup.conf"), text(rights));
-    if current(&path)? == text {
-        return Ok(None);
-    }
-    Ok(Some(match text {
-        Some(text) => {
-            let about = format!("The service needs more rights. {} will be:\n\n{}", path.display(), indented(&text));
-            (vec![Step::Write(path, text)], about)
-        }
-        None => {
-            let about = format!("{} will be deleted.\n", path.display());
-            (vec![Step::Delete(path), Step::DeleteEmptyFolder(root.join(FOLDER))], about)
-        }
-    }))
+/// The drop-in that gives the service exactly these rights.
+pub(super) fn file(root: &Path, rights: &BTreeSet<Right>) -> anyhow::Result<File<()>> {
+    super::file(&root.join(FOLDER).join("setup.conf"), text(rights))
 }
 
 /// The drop-in with these rights; `None` if there are none.

@@ -13,7 +13,10 @@ use std::process::ExitCode;
 
 use anyhow::bail;
 use gjallarhorn_service::config::parse;
-use gjallarhorn_service::setup::{Setup, Step, current, indented, without_additions};
+use gjallarhorn_service::setup::{Setup, Step, current, without_additions};
+use gjallarhorn_service::whole_file::Access;
+use gjallarhorn_setup::plan::{self, File, Kind};
+use gjallarhorn_setup::{apply, show};
 use nix::unistd::geteuid;
 
 use super::discover;
@@ -39,20 +42,24 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
         output: &mut io::stdout(),
     };
     let file = options.config_file().unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
-    let mut steps = if flags.undo { undo(&file, setup)? } else { changes(&file, settings, &candidates, setup)? };
-    for kind in ROLES {
-        steps.extend((kind.steps)(setup)?);
+    let mut files = if flags.undo { undo(&file, setup)? } else { changes(&file, settings, &candidates, setup)? };
+    let steps = steps_of_roles(&mut files, setup)?;
+    let files = plan::needed(files);
+    let is_done = files.is_empty() && steps.is_empty();
+    if !files.is_empty() {
+        setup.print(&show::changes(&files, true))?;
     }
     if flags.dry_run {
-        setup.print(&dry_run(&steps))?;
+        setup.print(&if is_done { "\nNothing has to be changed.\n".into() } else { commands(&steps) })?;
         return Ok(ExitCode::SUCCESS);
     }
-    if !steps.is_empty() && !flags.yes && !setup.confirm("\nDo this, and restart the service?", true)? {
-        setup.print("Nothing was changed.\n")?;
+    let ask = || Ok(setup.confirm("Do this, and restart the service?", true)?);
+    if !show::is_agreed(flags.dry_run, flags.yes || is_done, ask)? {
         return Ok(ExitCode::SUCCESS);
     }
-    steps.iter().try_for_each(Step::apply)?;
-    if steps.is_empty() && service::is_serving(options) {
+    apply::write_all(&files)?;
+    steps.iter().chain([&Step::DeleteEmptyFolder(paths.root.join(drop_in::FOLDER))]).try_for_each(Step::apply)?;
+    if is_done && service::is_serving(options) {
         setup.print("\nNothing had to be changed. The service is running:\n")?;
     } else {
         service::restart(options)?;
@@ -87,44 +94,52 @@ fn check_host(paths: &Paths, flags: &SetupFlags) -> anyhow::Result<()> {
 
 /// Says what this host has, lets each role add to the configuration, and returns the changes of that and of the drop-in.
 fn changes(
-    file: &Path,
+    path: &Path,
     mut settings: Settings,
     candidates: &[Candidate],
     setup: &mut Setup<'_>,
-) -> anyhow::Result<Vec<Step>> {
+) -> anyhow::Result<Vec<File<()>>> {
     setup.print("This host has:\n")?;
     for candidate in candidates.iter().filter(|candidate| candidate.runs()) {
         setup.print(&format!("  {}\n", discover::line(candidate)))?;
     }
-    let (mut text, mut changes) = (current(file)?.unwrap_or_default(), Vec::new());
+    let mut text = current(path)?;
     for kind in ROLES {
-        if let Some(edit) = (kind.configure)(&settings, file, &text, setup)? {
-            (settings, text) = (parse("the new configuration", &edit.text)?, edit.text);
-            changes.push((vec![Step::Write(file.to_owned(), text.clone())], edit.about));
+        if let Some(edit) = (kind.configure)(&settings, path, text.as_deref().unwrap_or_default(), setup)? {
+            (settings, text) = (parse("the new configuration", &edit.text)?, Some(edit.text));
         }
     }
-    changes.extend(drop_in::change(setup.root, &drop_in::needed(setup.root, &settings))?);
-    changes.iter().try_for_each(|(_, about)| setup.print(&format!("\n{about}")))?;
-    Ok(changes.into_iter().flat_map(|(steps, _)| steps).collect())
+    Ok(vec![file(path, text)?, drop_in::file(setup.root, &drop_in::needed(setup.root, &settings))?])
 }
 
 /// Removes what `setup` added to the configuration, and the drop-in.
-fn undo(file: &Path, setup: &mut Setup<'_>) -> anyhow::Result<Vec<Step>> {
-    let mut changes = Vec::new();
-    match valid_without_additions(&current(file)?.unwrap_or_default()) {
-        Some((_, removed)) if removed.is_empty() => {}
-        Some((rest, removed)) => {
-            let about = format!("From {} will be deleted:\n\n{}", file.display(), indented(&removed));
-            changes.push((vec![Step::Write(file.to_owned(), rest)], about));
-        }
-        None => {
-            let advice = "The backups in it that `setup` added cannot be removed without harm to the rest";
-            setup.print(&format!("{advice}: please delete them by hand in {}.\n", file.display()))?;
+fn undo(path: &Path, setup: &mut Setup<'_>) -> anyhow::Result<Vec<File<()>>> {
+    let mut config = file(path, current(path)?)?;
+    if let Some((rest, _)) = valid_without_additions(config.text()) {
+        config.new = config.new.and(Some(rest));
+    } else {
+        let advice = "The backups in it that `setup` added cannot be removed without harm to the rest";
+        setup.print(&format!("{advice}: please delete them by hand in {}.\n", path.display()))?;
+    }
+    Ok(vec![config, drop_in::file(setup.root, &BTreeSet::new())?])
+}
+
+/// Adds the files that the roles write to the plan, and returns the steps that follow them.
+fn steps_of_roles(files: &mut Vec<File<()>>, setup: &mut Setup<'_>) -> anyhow::Result<Vec<Step>> {
+    let mut steps = Vec::new();
+    for kind in ROLES {
+        for step in (kind.steps)(setup)? {
+            match step {
+                Step::Write(path, text) => files.push(file(&path, Some(text))?),
+                other => steps.push(other),
+            }
         }
     }
-    changes.extend(drop_in::change(setup.root, &BTreeSet::new())?);
-    changes.iter().try_for_each(|(_, about)| setup.print(&format!("{about}\n")))?;
-    Ok(changes.into_iter().flat_map(|(steps, _)| steps).collect())
+    Ok(steps)
+}
+
+fn file(path: &Path, new: Option<String>) -> anyhow::Result<File<()>> {
+    Ok(File::new(path, Kind::Own, (), "", new)?.with_rights(Access::Public))
 }
 
 /// The configuration without what `setup` added, and the lines that are removed. `None` if the rest would be invalid.
@@ -133,13 +148,9 @@ fn valid_without_additions(text: &str) -> Option<(String, String)> {
 }
 
 /// `--dry-run`: the commands that would follow. The files were printed before.
-fn dry_run(steps: &[Step]) -> String {
-    if steps.is_empty() {
-        return "\nNothing has to be changed.\n".to_owned();
-    }
-    let restart = service::restart_steps();
-    let commands = steps.iter().chain(&restart).filter_map(Step::command);
-    format!("\nThen:\n\n{}", commands.map(|command| format!("    {command}\n")).collect::<String>())
+fn commands(steps: &[Step]) -> String {
+    let own: String = steps.iter().filter_map(Step::command).map(|command| format!("    {command}\n")).collect();
+    format!("Then:\n\n{own}    systemctl daemon-reload\n    systemctl restart {}\n", service::UNIT)
 }
 
 #[cfg(test)]

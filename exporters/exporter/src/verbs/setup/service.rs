@@ -3,35 +3,28 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
-use std::time::Duration;
 
-use anyhow::{Context as _, bail, ensure};
-use gjallarhorn_service::setup::Step;
-use gjallarhorn_service::{Timestamp, bounded, runtime};
+use anyhow::{Context as _, anyhow, bail};
+use gjallarhorn_service::bounded;
+use gjallarhorn_setup::system::{self, systemctl};
 
 use super::super::running;
 use crate::cli::Options;
 use crate::registry::{COMBINED_PORT, Kind};
 use crate::selection::Candidate;
 
-const UNIT: &str = "gjallarhorn-exporter.service";
-/// How long the service may take until it has read every source once.
-const READY_TIMEOUT: Duration = Duration::from_secs(60);
-const PAUSE: Duration = Duration::from_millis(200);
+pub(super) const UNIT: &str = "gjallarhorn-exporter.service";
+/// How many seconds the service may take until it has read every source once.
+const READY: u64 = 60;
 /// So many errors of a role are shown.
 const MOST_ERRORS: usize = 3;
 /// Where the package puts the alert rules.
 const RULES: &str = "/usr/share/gjallarhorn-exporter/rules";
 const WITHOUT_PACKAGE: &str = "which `gjallarhorn-exporter rules FOLDER` writes";
 
-/// What is run after a change.
-pub(super) fn restart_steps() -> [Step; 2] {
-    [Step::run("systemctl daemon-reload"), Step::run(format!("systemctl restart {UNIT}"))]
-}
-
 /// Checks that the unit is installed.
 pub(super) fn check_unit() -> anyhow::Result<()> {
-    if Step::run(format!("systemctl cat {UNIT}")).apply().is_err() {
+    if systemctl(&["cat", UNIT]).is_err() {
         bail!(
             "there is no {UNIT} on this host. Install the package gjallarhorn-exporter, or the unit: \
              deploy/systemd/{UNIT} in the sources"
@@ -42,17 +35,11 @@ pub(super) fn check_unit() -> anyhow::Result<()> {
 
 /// Restarts the service and waits until it has read every source once.
 pub(super) fn restart(options: &Options) -> anyhow::Result<()> {
-    let log = format!("Its log: journalctl -u {UNIT} -n 20. To go back: gjallarhorn-exporter setup --undo");
-    restart_steps().iter().try_for_each(Step::apply).with_context(|| log.clone())?;
-    let began = Timestamp::now();
-    while !is_serving(options) {
-        ensure!(began.elapsed() < READY_TIMEOUT, "the service is not ready after {} s. {log}", READY_TIMEOUT.as_secs());
-        runtime::block_on(async {
-            tokio::time::sleep(PAUSE).await;
-            Ok::<_, anyhow::Error>(())
-        })?;
-    }
-    Ok(())
+    let back = "To go back: gjallarhorn-exporter setup --undo";
+    systemctl(&["daemon-reload"]).and_then(|_| system::restart(UNIT)).map_err(|error| anyhow!("{error:#}\n{back}"))?;
+    system::until(READY, || is_serving(options).then_some(())).with_context(|| {
+        format!("the service is not ready after {READY} s. Its log: journalctl -u {UNIT} -n 20. {back}")
+    })
 }
 
 /// Whether the service answers and has read every source once.

@@ -3,16 +3,14 @@
 //! They are known by a label. Other people's rules have alerts of the same names, such as `Watchdog`, which must go where they went.
 
 use anyhow::{Context, Result};
+use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
 use yaml_serde::Value;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
-use super::plan::{File, Reader};
-use super::test_alert;
-use super::{network, pair_secrets};
+use super::{File, Reader, network, pair_secrets, test_alert};
 use crate::alerts::LABEL;
 use crate::terminal::print;
-use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
 
 const RECEIVER: &str = "gjallarhorn";
 /// As in `deploy/alertmanager/alertmanager.yml`.

@@ -6,9 +6,10 @@
 use std::path::Path;
 
 use anyhow::Result;
+use gjallarhorn_setup::disk;
 
 use super::daemon::Daemon;
-use super::plan::{File, Kind, Reader};
+use super::{File, Kind, Reader};
 
 const DROP_IN: &str = "\
 # Written by `gjallarhorn-router setup`: start this server again until it runs, however late the network is.
@@ -25,6 +26,6 @@ RestartSec=5
 /// The drop-in for the service of a server. One that is there stays as it is, because a person may have edited it.
 pub(super) fn drop_in(daemon: &Daemon) -> Result<File> {
     let path = Path::new("/etc/systemd/system").join(format!("{}.d/gjallarhorn.conf", daemon.unit.name));
-    let file = File::new(&path, Kind::Own, Reader::Systemd, "restarts without a limit", None)?;
-    Ok(File { new: file.old.clone().or_else(|| Some(DROP_IN.to_owned())), ..file })
+    let text = disk::read(&path)?.unwrap_or_else(|| DROP_IN.to_owned());
+    File::new(&path, Kind::Own, Reader::Systemd, "restarts without a limit", Some(text))
 }

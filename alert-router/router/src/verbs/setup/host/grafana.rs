@@ -4,13 +4,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Result;
 use gjallarhorn_service::bounded;
+use gjallarhorn_setup::disk;
+use gjallarhorn_setup::yaml::{self, items, quoted};
 
 use super::daemon::Daemon;
-use super::network;
-use super::plan::{File, Kind, Reader};
+use super::{File, Kind, Reader, network};
 use crate::terminal::print;
-use crate::verbs::setup::disk;
-use crate::verbs::setup::yaml::{self, items, quoted};
 
 /// Not below Grafana's own folder of dashboards, which another provider may read.
 const DASHBOARDS: &str = "/var/lib/gjallarhorn-dashboards";

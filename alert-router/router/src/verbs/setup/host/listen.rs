@@ -7,15 +7,13 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_setup::disk;
 
 use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
 use super::flags::{self, Change};
-use super::plan::{File, Kind, Reader};
-use super::record::Record;
-use super::{alertmanager, network, pair_secrets, prometheus};
+use super::{File, Kind, Reader, Record, alertmanager, network, pair_secrets, prometheus};
 use crate::config::Config;
-use crate::verbs::setup::disk::{self, Rights};
 
 /// By this line a later run knows the servers that `setup` has installed.
 const MARK: &str = "# `gjallarhorn-router setup` has installed this server.";
@@ -44,7 +42,7 @@ pub(super) fn before_install(package: &str) -> Result<()> {
     // A package that was removed has left its file. An address in it stays.
     let old = disk::read(&path)?.unwrap_or_else(|| "ARGS=\"\"\n".into());
     let Some(new) = flags::changed(&old, &changes).filter(|_| !old.contains(MARK)) else { return Ok(()) };
-    disk::replace(&path, &format!("{MARK}\n{HINT}\n{new}"), Rights::of(&path).unwrap_or(Rights::PUBLIC))
+    disk::replace(&path, &format!("{MARK}\n{HINT}\n{new}"), disk::rights(&path).unwrap_or(disk::PUBLIC))
 }
 
 /// The files with the flags of both servers, as far as those have to change.
@@ -145,7 +143,7 @@ fn file(daemon: &Daemon, reader: Reader, mut changes: Vec<Change>) -> Result<Opt
     let file = File::new(&defaults(daemon.program.package), Kind::Shared, reader, "the flags of the server", None)?;
     let new = file.old.as_deref().filter(|_| is_debians(daemon)).and_then(|old| flags::changed(old, &changes));
     let new = new.with_context(|| by_hand(daemon, &changes))?;
-    Ok(Some(File { new: Some(new), ..file }))
+    Ok(Some(file.with_text(new)))
 }
 
 /// What a person has to change. The flags that name our files are left out, because those files do not exist yet.

@@ -1,15 +1,14 @@
 //! `setup HOST...`: makes this machine the one that monitors these hosts.
 //!
 //! 1. [`hosts`] asks their exporters, [`router`] asks for a target, and [`packages`] offers what is missing.
-//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and [`grafana`] plan the files ([`plan`]) for the
+//! 2. [`targets`], [`prometheus`], [`alertmanager`], [`listen`], [`boot`], [`pair_secrets`] and [`grafana`] plan the files for the
 //!    servers that [`daemon`] finds. What is there already is left alone, so a second run completes a killed one.
-//! 3. [`show`] prints the changes, [`record`] notes them for [`undo`], and [`apply`] makes them.
+//! 3. [`gjallarhorn_setup`] shows the changes, notes them for [`undo`] and makes them, and [`reload`] tells the services.
 //! 4. [`test_alert`] proves the way to the phone, and [`report`] the way from the hosts.
 //!
 //! [`run`] does the last three in turn.
 
 mod alertmanager;
-mod apply;
 mod boot;
 mod cluster;
 mod daemon;
@@ -20,22 +19,22 @@ mod listen;
 mod network;
 mod packages;
 mod pair_secrets;
-mod plan;
 mod prometheus;
-mod record;
+mod reload;
 mod report;
 mod router;
 mod run;
-mod show;
 mod targets;
 mod test_alert;
 mod undo;
 
 use std::fs::{self, OpenOptions};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_setup::plan::Kind;
 
+use super::files::{File, Reader};
 use super::service;
 use crate::alerts;
 use crate::config::Config;
@@ -47,12 +46,19 @@ use crate::verbs::system::Unit;
 use daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
 use hosts::Host;
 use packages::Missing;
-use record::Record;
 use run::Run;
+
+const QUESTION: &str = "Make these changes, and reload the services?";
+
+type Record = gjallarhorn_setup::record::Record<Reader>;
+
+fn record_file(config_file: &Path) -> PathBuf {
+    config_file.with_file_name("setup-undo.json")
+}
 
 /// Whether there is such a setup for the router with this file.
 pub(super) fn is_set_up(config_file: &Path) -> bool {
-    record::path(config_file).exists()
+    record_file(config_file).exists()
 }
 
 /// Takes it back.
@@ -70,7 +76,7 @@ pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags:
         service::UNIT
     );
     let _turn = lock(config_file, flags)?;
-    let mut record = Record::load(&record::path(config_file))?;
+    let mut record = Record::load(&record_file(config_file))?;
     ensure!(
         flags.remove.is_empty() || !record.files.is_empty(),
         "`setup` has added no host yet, so there is none to remove"

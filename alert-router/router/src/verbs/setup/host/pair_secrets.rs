@@ -2,14 +2,14 @@
 //! machines have, so nothing else has to be copied.
 
 use anyhow::{Context, Result};
+use gjallarhorn_setup::disk;
+use gjallarhorn_setup::yaml::{self, quoted};
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair};
 use sha2::{Digest as _, Sha256};
 
 use super::daemon::Daemon;
-use super::plan::{File, Reader};
+use super::{File, Reader};
 use crate::config::{Access, BasicAuth, Config};
-use crate::verbs::setup::disk;
-use crate::verbs::setup::yaml::{self, quoted};
 
 /// The user of Alertmanager's API. Its password is the token.
 pub(super) const USER: &str = "gjallarhorn-pair";

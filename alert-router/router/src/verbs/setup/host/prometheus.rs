@@ -4,15 +4,14 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
+use gjallarhorn_setup::yaml::{self, Action, Edit, items, quoted, texts};
 use serde::Deserialize;
 use yaml_serde::Value;
 
 use super::daemon::Daemon;
-use super::plan::{File, Kind, Reader};
 use super::targets::{ALERTMANAGERS, List, Targets};
-use super::{network, pair_secrets};
+use super::{File, Kind, Reader, network, pair_secrets};
 use crate::alerts::{self, FOLDER};
-use crate::verbs::setup::yaml::{self, Action, Edit, items, quoted, texts};
 use crate::verbs::system::{hostname, until};
 
 /// The rules of the exporter's package, which have no settings.

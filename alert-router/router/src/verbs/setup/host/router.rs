@@ -8,17 +8,14 @@ use gjallarhorn_service::secret::{Secret, environment};
 
 use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon};
-use super::plan::{File, Kind, Reader};
-use super::{alertmanager, network, pair_secrets};
+use super::{File, alertmanager, network, pair_secrets};
 use crate::config::{Access, Config, Sender};
 use crate::names::DEFAULT_SENDER;
 use crate::pages::access::{is_open, is_reachable};
 use crate::targets::setup::Setup;
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::receiver;
-use crate::verbs::setup::disk::Rights;
-use crate::verbs::setup::files::{self, Change};
-use crate::verbs::setup::{first_target, partner, questions};
+use crate::verbs::setup::{files, first_target, partner, questions};
 use crate::verbs::system::hostname;
 
 /// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or two minutes.
@@ -83,25 +80,7 @@ pub(super) fn files(path: &Path, old: &Config, new: &Config, setup: &Setup) -> R
     let (changes, edited) = files::changes(path, old, new, setup)?;
     files::left_to_person(path, &edited)?;
     let token_file = new.endpoint.bearer_token_files.first().context("the router has no token")?;
-    let (group, mut token, mut all) = (files::group()?, None, Vec::new());
-    for change in changes {
-        all.push(match change {
-            Change::Secret(path, secret) if path == Path::new(&token_file.to_string()) => File::secret(
-                &path,
-                Reader::Router,
-                "the token with which alerts are sent to the router",
-                token.insert(secret).reveal(),
-                group,
-            )?,
-            Change::Secret(path, secret) => {
-                File::secret(&path, Reader::Router, "the secret that you gave", secret.reveal(), group)?
-            }
-            Change::Text(path, text) => {
-                let file = File::new(&path, Kind::Shared, Reader::Router, "the router's configuration", Some(text))?;
-                File { rights: Rights::of(&path).unwrap_or(Rights::private(group)), ..file }
-            }
-            Change::Remove(path) => File::new(&path, Kind::Secret, Reader::Router, "", None)?,
-        });
-    }
-    Ok((all, token.map_or_else(|| token_file.read(&environment), Ok)?))
+    let planned = changes.iter().find(|file| file.path == Path::new(&token_file.to_string()));
+    let token = planned.map(|file| Secret::new(file.text().trim_end().to_owned()));
+    Ok((changes, token.map_or_else(|| token_file.read(&environment), Ok)?))
 }

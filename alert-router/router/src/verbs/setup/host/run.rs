@@ -6,16 +6,17 @@ use std::path::Path;
 
 use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_service::http::WebConfig;
+use gjallarhorn_setup::{apply, plan, show};
 
-use super::apply::{self, Services};
 use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, BY_HAND, Daemon};
 use super::hosts::Host;
-use super::plan::{File, Reader};
-use super::record::{self, Record};
+use super::reload::Services;
 use super::targets::Targets;
 use super::test_alert::{self, Test};
-use super::{alertmanager, boot, grafana, listen, pair_secrets, prometheus, report, router, show};
+use super::{File, Reader};
+use super::{QUESTION, Record, record_file};
+use super::{alertmanager, boot, grafana, listen, pair_secrets, prometheus, report, router};
 use crate::config::Config;
 use crate::targets::setup::Setup;
 use crate::terminal::{ask_yes, print};
@@ -115,9 +116,7 @@ impl Run<'_> {
         files.retain(File::is_needed);
         files.sort_by_key(|file| (file.kind, file.reader));
         // On Debian both servers read the same copy of the token.
-        let mut paths = BTreeSet::new();
-        files.retain(|file| paths.insert(file.path.clone()));
-        Ok(files)
+        Ok(plan::needed(files))
     }
 
     /// Makes Prometheus send its alerts to the Alertmanager of this machine, and to that of the other one.
@@ -157,16 +156,11 @@ impl Run<'_> {
                 "It also runs `gjallarhorn-exporter setup --yes` for the exporter of this machine:\n\n{changes}\n"
             ));
         }
-        let is_asked = !self.flags.yes && (!files.is_empty() || exporter.is_some());
-        if self.flags.dry_run || (is_asked && !ask_yes("Make these changes, and reload the services?", true)?) {
-            print(if self.flags.dry_run {
-                "This was a dry run. No file was changed.\n"
-            } else {
-                "No file was changed.\n"
-            });
+        let is_settled = self.flags.yes || (files.is_empty() && exporter.is_none());
+        if !show::is_agreed(self.flags.dry_run, is_settled, || ask_yes(QUESTION, true))? {
             return Ok(false);
         }
-        let (path, before) = (record::path(self.config_file), record.clone());
+        let (path, before) = (record_file(self.config_file), record.clone());
         files.iter().try_for_each(|file| record.note(file))?;
         record.is_proven &=
             readers.iter().all(|reader| matches!(reader, Reader::Systemd | Reader::Discovery | Reader::Grafana));
@@ -195,7 +189,7 @@ impl Run<'_> {
             // It may have got a password.
             let tested = Test::run(self.prometheus, &Daemon::find(&ALERTMANAGER, self.new), self.new);
             record.is_proven = tested.is_ok();
-            record.store(&record::path(self.config_file))?;
+            record.store(&record_file(self.config_file))?;
             tested.map_err(|error| anyhow::anyhow!("the test alert failed: {error:#}\n{stays}"))?;
         }
         report::scraped(self.prometheus, self.hosts).map_err(|error| anyhow::anyhow!("{error:#}\n{stays}"))?;

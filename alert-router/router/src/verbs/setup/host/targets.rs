@@ -4,16 +4,15 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
+use gjallarhorn_setup::disk;
+use gjallarhorn_setup::yaml::{self, quoted};
 use serde::Deserialize;
 
 use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
 use super::hosts::{self, Host};
-use super::network;
-use super::plan::{File, Kind, Reader};
+use super::{File, Kind, Reader, network};
 use crate::terminal::print;
-use crate::verbs::setup::disk;
-use crate::verbs::setup::yaml::{self, quoted};
 use crate::verbs::system::hostname;
 
 const HEADER: &str =

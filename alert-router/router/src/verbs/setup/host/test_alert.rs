@@ -6,17 +6,17 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use gjallarhorn_service::Timestamp;
+use gjallarhorn_setup::disk;
+use gjallarhorn_setup::yaml::quoted;
 use serde_json::Value;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
-use super::plan::{File, Kind, Reader};
+use super::{File, Kind, Reader};
 use crate::alerts::{FOLDER, LABEL};
 use crate::config::Config;
 use crate::ledger::history::{Episode, episodes};
 use crate::terminal::print;
-use crate::verbs::setup::disk::{self, Rights};
-use crate::verbs::setup::yaml::quoted;
 use crate::verbs::system::{hostname, until};
 
 /// The name of the alert.
@@ -108,7 +108,7 @@ groups:
             quoted(&format!("{host}: test alert from setup. Nothing is wrong")),
             quoted(&format!("{host}: test alert ended")),
         );
-        disk::replace(&path(), &rule, Rights::PUBLIC)?;
+        disk::replace(&path(), &rule, disk::PUBLIC)?;
         self.prometheus.reload()
     }
 

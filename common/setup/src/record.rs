@@ -7,72 +7,75 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
+use gjallarhorn_service::whole_file::Access;
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-use super::plan::{File, Kind, Reader};
-use crate::verbs::setup::disk::{self, Rights};
-use crate::verbs::setup::yaml::Edit;
+use crate::disk;
+use crate::plan::{File, Kind};
+use crate::show::print;
+use crate::yaml::Edit;
 
 const VERSION: u32 = 1;
 
-/// The record.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Record {
+/// The record. Only root may read its file: the old texts may contain passwords.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Record<R> {
     version: u32,
     /// Whether the servers have read what was last written.
-    pub(super) is_loaded: bool,
+    pub is_loaded: bool,
     /// Whether a test alert has arrived since.
-    pub(super) is_proven: bool,
-    pub(super) files: Vec<Entry>,
+    pub is_proven: bool,
+    /// In the order of their first change.
+    pub files: Vec<Entry<R>>,
     /// The folders that were created, the outermost first.
-    pub(super) folders: Vec<PathBuf>,
+    pub folders: Vec<PathBuf>,
 }
 
 /// One file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Entry {
-    pub(super) path: PathBuf,
-    pub(super) kind: Kind,
-    pub(super) reader: Reader,
-    pub(super) check: Vec<String>,
+pub struct Entry<R> {
+    /// Where it is.
+    pub path: PathBuf,
+    kind: Kind,
+    /// Who reads it.
+    pub reader: R,
+    check: Vec<String>,
     /// `None` if it did not exist.
-    pub(super) before: Option<String>,
+    before: Option<String>,
     /// The hashes of the texts that have nothing but our changes.
     written: Vec<String>,
     edits: Vec<Edit>,
 }
 
-impl Entry {
+impl<R> Entry<R> {
     /// Whether a person has changed the file since.
-    pub(super) fn is_edited(&self, now: Option<&str>) -> bool {
+    pub fn is_edited(&self, now: Option<&str>) -> bool {
         let is_own = |text: &str| self.kind == Kind::Generated || self.written.contains(&hash(text));
         now != self.before.as_deref() && !now.is_some_and(is_own)
     }
 
     /// Whether [`Entry::reverted`] can tell our lines from those of a person.
-    pub(super) fn has_edits(&self) -> bool {
+    fn has_edits(&self) -> bool {
         !self.edits.is_empty()
     }
 
     /// A text without our lines.
-    pub(super) fn reverted(&self, text: &str) -> Result<String> {
+    fn reverted(&self, text: &str) -> Result<String> {
         let reverted = self.edits.iter().rev().try_fold(text.to_owned(), |text, edit| edit.revert(&text));
         reverted.with_context(|| self.path.display().to_string())
     }
 }
 
-/// The file of the record, beside the router's configuration. Only root may read it: the old texts may contain passwords.
-pub(super) fn path(config_file: &Path) -> PathBuf {
-    config_file.with_file_name("setup-undo.json")
-}
-
-impl Record {
+impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
     /// An empty one if there is none.
-    pub(super) fn load(path: &Path) -> Result<Record> {
-        let Some(text) = disk::read(path)? else { return Ok(Record { version: VERSION, ..Record::default() }) };
+    pub fn load(path: &Path) -> Result<Self> {
+        let Some(text) = disk::read(path)? else {
+            return Ok(Record { version: VERSION, is_loaded: false, is_proven: false, files: vec![], folders: vec![] });
+        };
         // The parser's error could quote a password.
-        let record = serde_json::from_str::<Record>(&text).ok().with_context(|| {
+        let record = serde_json::from_str::<Self>(&text).ok().with_context(|| {
             format!(
                 "{} is damaged. Move it away to go on; --undo then knows nothing of the earlier runs",
                 path.display()
@@ -83,20 +86,20 @@ impl Record {
     }
 
     /// Deletes the file if nothing is recorded.
-    pub(super) fn store(&self, path: &Path) -> Result<()> {
+    pub fn store(&self, path: &Path) -> Result<()> {
         if self.files.is_empty() {
             return disk::remove(path);
         }
-        disk::replace(path, &serde_json::to_string_pretty(self)?, Rights::ROOT)
+        disk::replace(path, &serde_json::to_string_pretty(self)?, Access::Private)
     }
 
     /// Whether a run has added an item with this comment to somebody's file.
-    pub(super) fn has_edit(&self, comment: &str) -> bool {
+    pub fn has_edit(&self, comment: &str) -> bool {
         self.files.iter().flat_map(|entry| &entry.edits).any(|edit| edit.comment() == comment)
     }
 
     /// Notes a change before it is made.
-    pub(super) fn note(&mut self, file: &File) -> Result<()> {
+    pub fn note(&mut self, file: &File<R>) -> Result<()> {
         for folder in disk::missing_folders(&file.path) {
             if !self.folders.contains(&folder) {
                 self.folders.push(folder);
@@ -121,6 +124,31 @@ impl Record {
         let edits: Vec<Edit> = file.edits.iter().filter(|edit| !entry.edits.contains(edit)).cloned().collect();
         entry.edits.extend(edits);
         Ok(())
+    }
+
+    /// What gives each file its old bytes, except those that stay. From a file that a person has edited, only our lines are removed.
+    pub fn undo(&self, stay: &[PathBuf]) -> Result<Vec<File<R>>> {
+        let mut entries: Vec<_> = self.files.iter().rev().filter(|entry| !stay.contains(&entry.path)).collect();
+        // Configurations come first, so that none names a file that is gone.
+        entries.sort_by_key(|entry| std::cmp::Reverse(entry.kind));
+        let mut files = Vec::new();
+        for entry in entries {
+            let mut file = File::new(&entry.path, entry.kind, entry.reader, "", entry.before.clone())?;
+            // A file that a person has deleted stays deleted.
+            let Some(now) = file.old.clone() else { continue };
+            let (is_edited, mut what) = (entry.is_edited(Some(&now)), "these changes are undone too");
+            if is_edited && entry.has_edits() {
+                (file.new, what) = (Some(entry.reverted(&now)?), "only the items that it added are removed");
+            }
+            if is_edited && file.is_needed() {
+                print(&format!("{} was changed after the setup: {what}. A copy is kept.\n", entry.path.display()));
+                let copy = entry.path.with_added_extension("before-undo");
+                let copy = File::new(&copy, Kind::Secret, entry.reader, "the copy", Some(now))?;
+                files.push(copy.with_rights(file.rights));
+            }
+            files.push(File { check: entry.check.clone(), ..file });
+        }
+        Ok(files)
     }
 }
 

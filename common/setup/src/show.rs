@@ -1,18 +1,44 @@
 //! What a person sees of the changes before they are made. Other programs' files contain passwords, which are left out.
 
+use std::io::{self, Write as _};
+
+use anyhow::Result;
 use similar::{ChangeTag, TextDiff};
 use yaml_serde::Value;
 
-use super::plan::{File, Kind};
-use crate::verbs::setup::yaml;
+use crate::plan::{File, Kind};
+use crate::yaml;
 
 const HIDDEN: &str = "<not shown>";
 /// A key with one of these in its name may have a secret.
 const SENSITIVE: [&str; 9] =
     ["password", "secret", "token", "key", "url", "credentials", "authorization", "headers", "params"];
 
+/// Prints a text. A reader that has gone, such as `head`, is no error.
+pub fn print(text: &str) {
+    let _ = io::stdout().write_all(text.as_bytes());
+}
+
+/// Whether the changes that were shown are to be made, by the flags `--dry-run` and `--yes`, or else by the person's answer.
+pub fn is_agreed(dry_run: bool, yes: bool, ask: impl FnOnce() -> Result<bool>) -> Result<bool> {
+    let is_agreed = !dry_run && (yes || ask()?);
+    if !is_agreed {
+        print(if dry_run { "This was a dry run. No file was changed.\n" } else { "Nothing was changed.\n" });
+    }
+    Ok(is_agreed)
+}
+
+/// The new text of one of our own files, to copy it from.
+pub fn whole<R>(file: &File<R>) -> String {
+    match &file.new {
+        None => format!("--- {} is deleted\n", file.path.display()),
+        Some(_) if file.kind == Kind::Secret => format!("--- {}\n(a secret)\n", file.path.display()),
+        Some(text) => format!("--- {}\n{text}", file.path.display()),
+    }
+}
+
 /// A line for each new or deleted file, and a diff of each changed one. `is_whole`: also the text of new files.
-pub(super) fn changes(files: &[File], is_whole: bool) -> String {
+pub fn changes<R>(files: &[File<R>], is_whole: bool) -> String {
     let (mut lines, mut diffs) = (Vec::<(String, &str)>::new(), String::new());
     for file in files {
         let is_readable = matches!(file.kind, Kind::Own | Kind::Shared);
@@ -39,7 +65,7 @@ pub(super) fn changes(files: &[File], is_whole: bool) -> String {
     format!("\nThe changes:\n{list}{diffs}\n")
 }
 
-fn diff(file: &File) -> String {
+fn diff<R>(file: &File<R>) -> String {
     let (old, path) = (file.old.as_deref().unwrap_or_default(), file.path.display());
     // The last line is the same with and without its line break.
     let (old_lines, new_lines): (Vec<&str>, Vec<&str>) = (old.lines().collect(), file.text().lines().collect());
@@ -57,7 +83,7 @@ fn diff(file: &File) -> String {
 }
 
 /// What a program says about a file, without the secrets of that file.
-pub(super) fn without_secrets(text: &str, file: &File) -> String {
+pub(crate) fn without_secrets<R>(text: &str, file: &File<R>) -> String {
     hide(text, &secrets(file))
 }
 
@@ -81,7 +107,7 @@ fn cut(line: &str) -> String {
 }
 
 /// The lines of the secret values in the old text of another program's file, the longest first.
-fn secrets(file: &File) -> Vec<String> {
+fn secrets<R>(file: &File<R>) -> Vec<String> {
     fn collect(value: &Value, is_secret: bool, found: &mut Vec<String>) {
         match value {
             Value::String(text) if is_secret => found.extend(text.split_whitespace().map(str::to_owned)),
@@ -109,9 +135,8 @@ fn secrets(file: &File) -> Vec<String> {
 mod tests {
     use std::path::Path;
 
-    use super::super::plan::Reader;
     use super::*;
-    use crate::verbs::setup::yaml::{Action, Edit};
+    use crate::yaml::{Action, Edit};
 
     #[test]
     fn a_diff_shows_our_lines_and_none_of_their_secrets() {
@@ -121,7 +146,7 @@ mod tests {
             "r:\n- name: theirs\n  service_key:\n    planted\n",
             "r: [{name: theirs, url: 'https://a/planted', headers: {X: planted-too}}]\n",
         ] {
-            let file = File::shared(Path::new("/nonexistent"), Reader::Alertmanager, &["amtool".into()]).unwrap();
+            let file = File::shared(Path::new("/nonexistent"), (), &["amtool".into()]).unwrap();
             let mut file = File { old: Some(old.into()), new: Some(old.into()), ..file };
             file.edit(Edit::new(Action::Append, "r", "url: http://ours", "why")).unwrap();
             let shown = changes(&[file], false);

@@ -140,7 +140,7 @@ fn after_block(text: &str, end: usize, column: usize, lines: &str) -> Vec<String
 }
 
 /// Goes up from the start of a line over empty lines, and over comments that are not indented further than `column`.
-fn back_over(text: &str, mut at: usize, column: usize) -> usize {
+pub(super) fn back_over(text: &str, mut at: usize, column: usize) -> usize {
     for line in text[..at].split_inclusive('\n').rev() {
         if !(line.trim().is_empty() || is_comment(line) && indentation(line) <= column) {
             break;
@@ -160,7 +160,7 @@ fn dash_line(text: &str, item: &Node) -> Option<usize> {
 }
 
 /// Replaces a part. New lines end as the first line of the text does.
-fn put(text: &str, place: Range<usize>, new: &str) -> String {
+pub fn put(text: &str, place: Range<usize>, new: &str) -> String {
     format!("{}{}{}", &text[..place.start], new.replace('\n', line_break(text)), &text[place.end..])
 }
 
@@ -169,16 +169,16 @@ pub(super) fn line_break(text: &str) -> &'static str {
     if text.split_inclusive('\n').next().is_some_and(|line| line.ends_with("\r\n")) { "\r\n" } else { "\n" }
 }
 
-fn line_start(text: &str, at: usize) -> usize {
+pub(super) fn line_start(text: &str, at: usize) -> usize {
     text[..at].rfind('\n').map_or(0, |at| at + 1)
 }
 
 /// The start of the next line.
-fn line_end(text: &str, at: usize) -> usize {
+pub(super) fn line_end(text: &str, at: usize) -> usize {
     text[at..].find('\n').map_or(text.len(), |length| at + length + 1)
 }
 
-fn column(text: &str, at: usize) -> usize {
+pub(super) fn column(text: &str, at: usize) -> usize {
     at - line_start(text, at)
 }
 

@@ -1,8 +1,9 @@
-//! Adds items to the lists of somebody's YAML file and removes them again. All other bytes stay.
+//! Adds list items and keys to somebody's YAML file, and removes the items again. All other bytes stay.
 //!
 //! [`nodes`] finds the place and [`splice`] proposes new texts. A text is taken only if a second parser, the one that Prometheus'
 //! own is derived from, reads from it exactly the old content with the intended change.
 
+mod keys;
 mod nodes;
 mod splice;
 #[cfg(test)]
@@ -12,14 +13,20 @@ use anyhow::{Context, Result};
 use serde::{Deserialize, Serialize};
 use yaml_serde::Value;
 
+pub use keys::{section, with_keys, with_marked_keys};
+pub use splice::put;
+
 /// How many mappings may be merged into each other by `<<`.
 const MERGES: usize = 8;
 
 /// What happens to an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Action {
+    /// It becomes the first.
     Prepend,
+    /// It becomes the last.
     Append,
+    /// It is taken out.
     Remove,
 }
 
@@ -44,11 +51,12 @@ impl Edit {
         Edit { action, path, item: item.into(), comment: comment.to_owned(), key: None }
     }
 
-    pub(super) fn known_by(self, key: &str) -> Edit {
+    /// The same, with the key by which the item is found again.
+    pub fn known_by(self, key: &str) -> Edit {
         Edit { key: Some(key.to_owned()), ..self }
     }
 
-    pub(super) fn comment(&self) -> &str {
+    pub(crate) fn comment(&self) -> &str {
         &self.comment
     }
 
@@ -139,12 +147,12 @@ pub fn items(value: &Value) -> &[Value] {
 }
 
 /// The items of a list that are texts.
-pub(super) fn texts(value: &Value) -> impl Iterator<Item = &str> {
+pub fn texts(value: &Value) -> impl Iterator<Item = &str> {
     items(value).iter().filter_map(Value::as_str)
 }
 
 /// A text in quotes, as in JSON, which YAML contains.
-pub(super) fn quoted(text: &str) -> String {
+pub fn quoted(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }
 

@@ -107,6 +107,34 @@ fn a_removed_item_comes_back_once() {
     assert_eq!((&*back, edit.revert(&back).unwrap()), ("r: [other, \"old\"]\n", back.clone()));
 }
 
+#[test]
+fn a_key_is_added_to_every_shape_and_marked_lines_are_removed_again() {
+    for text in WITH_ITEMS.iter().chain(&WITHOUT).filter(|text| **text != "{}\n").flat_map(|text| saved(text)) {
+        let new = with_keys(&text, &["a"], "    new: 1\n").unwrap_or_else(|| panic!("{text:?}"));
+        assert_eq!((&tree(&new).unwrap()["a"]["new"], comments(&new)), (&1.into(), comments(&text)));
+        assert_eq!(with_keys(&new, &["a"], "new: 2\n"), None, "{new}");
+        match with_marked_keys(&text, &["a", "b"], "new: 1\n") {
+            Some(marked) => {
+                let (rest, _) = gjallarhorn_service::setup::without_additions(&marked).unwrap();
+                assert_eq!(rest.trim_end(), text.trim_end());
+            }
+            None => assert!(text.contains('{'), "only brackets have no room for marks: {text:?}"),
+        }
+    }
+    assert_eq!(with_keys("a: &both\n  x: 1\nb: *both\n", &["a"], "new: 1\n"), None);
+}
+
+#[test]
+fn a_section_ends_before_the_comments_about_the_next() {
+    for text in saved("a:\n- é\n# off\n- two\n\n# about b\n'b':\n  a: [1]\n") {
+        let lines = |name| section(&text, name).map(|lines| text[lines].trim_end().replace('\r', ""));
+        assert_eq!(
+            ["a", "b", "c"].map(lines),
+            [Some("a:\n- é\n# off\n- two".into()), Some("'b':\n  a: [1]".into()), None]
+        );
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: prop::test_runner::RngSeed::Fixed(32), cases: 2000, ..ProptestConfig::default() })]
 
@@ -121,6 +149,8 @@ proptest! {
             letters.insert(at % (letters.len() + 1), letter.chars().next().unwrap());
         }
         let (text, edit) = (String::from_iter(letters), edit(Action::Append, "a.r"));
+        prop_assert!(section(&text, "a").is_none_or(|lines| text.get(lines).is_some()));
+        prop_assert!(with_keys(&text, &["a"], "new: 1\n").is_none_or(|new| tree(&new).unwrap()["a"]["new"] == 1));
         if let Ok(new) = edit.apply(&text) {
             let (new_tree, own) = (tree(&new).unwrap(), tree(ITEM).unwrap());
             prop_assert_eq!(items(&new_tree["a"]["r"]).last(), Some(&own));
