@@ -19,6 +19,7 @@
 //! # }
 //! ```
 
+mod avahi;
 mod blocking;
 mod client;
 mod connect;

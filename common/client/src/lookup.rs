@@ -5,17 +5,20 @@ use std::net::{SocketAddr, ToSocketAddrs as _};
 
 use dns_lookup::{AddrFamily, AddrInfoHints, SockType, getaddrinfo};
 
+use crate::avahi;
 use crate::blocking::LOOKUPS;
 
 /// Asks the system's resolver, and blocks.
 ///
 /// The resolver of musl fails if the DNS server has an IPv4 address but gives no answer about IPv6. dnsmasq does that for a local
-/// name if it has no upstream server. So after a failure the resolver is asked for IPv4 alone.
+/// name if it has no upstream server. So after a failure the resolver is asked for IPv4 alone, and then Avahi.
 ///
 /// # Errors
 /// That of the first lookup.
 pub fn addresses(host: &str, port: u16) -> io::Result<Vec<SocketAddr>> {
-    (host, port).to_socket_addrs().map(Vec::from_iter).or_else(|error| ipv4(host, port).map_err(|_| error))
+    let multicast = || Some(vec![SocketAddr::from((avahi::address(host)?, port))]);
+    let found = (host, port).to_socket_addrs().map(Vec::from_iter);
+    found.or_else(|error| ipv4(host, port).ok().or_else(multicast).ok_or(error))
 }
 
 /// The same on another thread.

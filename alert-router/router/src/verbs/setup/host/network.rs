@@ -1,6 +1,6 @@
 //! Addresses, and requests that block.
 
-use std::net::{IpAddr, ToSocketAddrs as _, UdpSocket};
+use std::net::{IpAddr, UdpSocket};
 use std::time::Duration;
 
 use anyhow::{Result, bail};
@@ -48,7 +48,9 @@ pub(super) fn with_port(address: &str, port: u16) -> String {
 }
 
 fn resolved(address: &str) -> Vec<IpAddr> {
-    address.to_socket_addrs().into_iter().flatten().map(|found| found.ip()).collect()
+    let Some((host, _)) = address.rsplit_once(':') else { return Vec::new() };
+    let found = gjallarhorn_client::addresses(host.trim_matches(['[', ']']), 0);
+    found.into_iter().flatten().map(|found| found.ip()).collect()
 }
 
 /// Whether the host of `HOST:PORT` is known.
