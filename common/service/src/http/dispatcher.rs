@@ -10,7 +10,7 @@ use hyper::{Method, Response};
 
 use super::connections::Connections;
 use super::request::{Answer, Head, Request};
-use super::site::{Prefix, Route, Site};
+use super::site::{Guard, Prefix, Route, Site};
 use super::timeouts::Limits;
 use super::web_config::Protection;
 use super::{builtin, prefix};
@@ -29,6 +29,7 @@ pub(super) struct Dispatcher {
     routes: Vec<Route>,
     fallback: Option<Route>,
     prefix: Option<Prefix>,
+    guard: Option<Guard>,
     pub(super) limits: Limits,
     pub(super) connections: Connections,
     pub(super) protection: Option<Protection>,
@@ -49,8 +50,9 @@ impl From<Answer> for Outcome {
 impl Dispatcher {
     pub(super) fn new(site: Site, limits: Limits, protection: Option<Protection>) -> Dispatcher {
         let connections = Connections::new(limits.connections);
-        let (fallback, prefix) = (site.fallback.clone(), site.prefix.clone());
-        Dispatcher { routes: builtin::routes(site, limits.scrape), fallback, prefix, limits, connections, protection }
+        let (fallback, prefix, guard) = (site.fallback.clone(), site.prefix.clone(), site.guard.clone());
+        let routes = builtin::routes(site, limits.scrape);
+        Dispatcher { routes, fallback, prefix, guard, limits, connections, protection }
     }
 
     /// Waits until all connections have ended, at most [`Limits::drain`] and at most 4 s, because the program must end within 5
@@ -80,6 +82,9 @@ impl Dispatcher {
 
     /// The route of a request, if its client may use it. A route with a guard has credentials of its own.
     async fn admitted(&self, head: &Head) -> Result<&Route, Answer> {
+        if let Some(guard) = &self.guard {
+            guard(head)?;
+        }
         let found = self.find(head);
         if let Some(protection) = &self.protection
             && !found.as_ref().is_ok_and(|route| route.guard.is_some())

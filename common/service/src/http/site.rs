@@ -53,6 +53,7 @@ pub struct Site {
     pub(crate) readiness: Option<Readiness>,
     pub(crate) reload: Option<Reload>,
     pub(super) reload_guard: Option<Guard>,
+    pub(super) guard: Option<Guard>,
     pub(super) prefix: Option<Prefix>,
     pub(crate) routes: Vec<Route>,
     pub(crate) fallback: Option<Route>,
@@ -69,6 +70,7 @@ impl Site {
             readiness: None,
             reload: None,
             reload_guard: None,
+            guard: None,
             prefix: None,
             routes: Vec::new(),
             fallback: None,
@@ -101,6 +103,13 @@ impl Site {
     #[must_use]
     pub fn reload_guard(mut self, guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static) -> Site {
         self.reload_guard = Some(Arc::new(guard));
+        self
+    }
+
+    /// Checks every request, before its route is looked up and before its password is.
+    #[must_use]
+    pub fn guard(mut self, guard: impl Fn(&Head) -> Result<(), Answer> + Send + Sync + 'static) -> Site {
+        self.guard = Some(Arc::new(guard));
         self
     }
 
