@@ -35,6 +35,8 @@ pub struct File<R> {
     pub reader: R,
     /// What it is for, in a few words.
     pub about: &'static str,
+    /// Whether a change of it is shown line by line.
+    pub needs_diff: bool,
     /// `None` if it does not exist.
     pub old: Option<String>,
     /// `None` deletes it.
@@ -50,7 +52,8 @@ impl<R> File<R> {
     /// A file that keeps its owner and mode. Everybody may read a new one.
     pub fn new(path: &Path, kind: Kind, reader: R, about: &'static str, new: Option<String>) -> Result<Self> {
         let (old, rights) = (disk::read(path)?, disk::rights(path).unwrap_or(disk::PUBLIC));
-        Ok(File { path: path.to_owned(), kind, reader, about, old, new, rights, edits: Vec::new(), check: Vec::new() })
+        let (path, needs_diff) = (path.to_owned(), old.is_some());
+        Ok(File { path, kind, reader, about, needs_diff, old, new, rights, edits: Vec::new(), check: Vec::new() })
     }
 
     /// A secret that one group may read.

@@ -42,7 +42,7 @@ pub fn changes<R>(files: &[File<R>], is_whole: bool) -> String {
     let (mut lines, mut diffs) = (Vec::<(String, &str)>::new(), String::new());
     for file in files {
         let is_readable = matches!(file.kind, Kind::Own | Kind::Shared);
-        if is_readable && file.new.is_some() && (file.old.is_some() || is_whole) {
+        if is_readable && file.new.is_some() && (file.needs_diff || is_whole) {
             diffs.push_str(&diff(file));
             continue;
         }
@@ -147,7 +147,7 @@ mod tests {
             "r: [{name: theirs, url: 'https://a/planted', headers: {X: planted-too}}]\n",
         ] {
             let file = File::shared(Path::new("/nonexistent"), (), &["amtool".into()]).unwrap();
-            let mut file = File { old: Some(old.into()), new: Some(old.into()), ..file };
+            let mut file = File { old: Some(old.into()), new: Some(old.into()), needs_diff: true, ..file };
             file.edit(Edit::new(Action::Append, "r", "url: http://ours", "why")).unwrap();
             let shown = changes(&[file], false);
             assert!(shown.contains("http://ours") && shown.contains(HIDDEN) && !shown.contains("planted"), "{shown}");

@@ -142,7 +142,10 @@ fn each_shape(suite: &str) -> Result<()> {
         ensure!(shape.their_alerts()? == shape.alerts, "{:#?} became {:#?}", shape.alerts, shape.their_alerts()?);
         ensure!(home.first().shell(&kept)? == before, "a comment, a link or a right was lost");
         ensure!(shape.routed("alertname=Watchdog rules=gjallarhorn")? == "gjallarhorn");
-        ensure!(shape.routed("alertname=RouterDown rules=gjallarhorn")? == "default,gjallarhorn");
+        let has_default = matches!(name, "anchors" | "comments");
+        let receivers = if has_default { "default,gjallarhorn" } else { "gjallarhorn" };
+        ensure!(shape.routed("alertname=RouterDown rules=gjallarhorn")? == receivers);
+        ensure!(said.contains("`default` sends nothing") != has_default);
         let muted = format!(
             "curl -sf 'http://127.0.0.1:{}/api/v2/alerts?filter=rules=gjallarhorn&active=false'",
             shape.alertmanager

@@ -8,7 +8,7 @@ use yaml_serde::Value;
 
 use super::cluster::Other;
 use super::daemon::Daemon;
-use super::{File, Reader, network, pair_secrets, test_alert};
+use super::{File, Reader, first_files, network, pair_secrets, test_alert};
 use crate::alerts::LABEL;
 use crate::terminal::print;
 
@@ -33,7 +33,7 @@ pub(super) struct Configuration<'a> {
 
 impl<'a> Configuration<'a> {
     pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
-        let file = File::shared(&daemon.file, Reader::Alertmanager, &daemon.check)?;
+        let file = daemon.configuration(Reader::Alertmanager, "sends all alerts to the router")?;
         let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
         Ok(Configuration { daemon, file, tree })
     }
@@ -113,7 +113,22 @@ impl<'a> Configuration<'a> {
             LABEL.1,
             test_alert::NAME
         );
-        if !is_example {
+        let is_new = first_files::is_one(self.file.text());
+        if is_new || is_example {
+            let why = if is_new { "all other alerts" } else { REPLACES_EXAMPLE };
+            self.file.edit(Edit::new(
+                Action::Append,
+                "route.routes",
+                format!("receiver: {RECEIVER}\n{GROUPING}"),
+                why,
+            ))?;
+        } else if self.receiver(&root).is_some_and(sends_nothing) {
+            print(&format!(
+                "warning: Alertmanager's default receiver `{}` sends nothing, so it cannot tell you when the router is down. \
+                 A heartbeat can: `setup` without hosts asks for one.\n",
+                root.escape_debug()
+            ));
+        } else {
             route.push_str("\n  # The router cannot report its own failure, so these go to your receiver too.");
             route.push_str(&format!(
                 "\n  - {{{ABOUT_ROUTER}, receiver: {}, continue: true}}\n  - {{{ABOUT_ROUTER}}}",
@@ -123,12 +138,7 @@ impl<'a> Configuration<'a> {
         self.file.edit(
             Edit::new(Action::Prepend, "route.routes", route, "only the alerts of Gjallarhorn's rules")
                 .known_by("matchers"),
-        )?;
-        if is_example {
-            let rest = format!("receiver: {RECEIVER}\n{GROUPING}");
-            self.file.edit(Edit::new(Action::Append, "route.routes", rest, REPLACES_EXAMPLE))?;
-        }
-        Ok(())
+        )
     }
 
     /// Takes our alerts out of inhibitions by severity alone. By the one in Debian's example, a critical alert about one pool would
@@ -156,6 +166,11 @@ impl<'a> Configuration<'a> {
             }
         }
     }
+}
+
+/// Whether a receiver is one like `null`.
+fn sends_nothing(receiver: &Value) -> bool {
+    receiver.as_mapping().is_some_and(|keys| keys.values().all(|configs| items(configs).is_empty()))
 }
 
 fn webhook(router: &str, token_file: &str) -> String {

@@ -11,7 +11,7 @@ use nix::unistd::Pid;
 use serde::de::DeserializeOwned;
 use url::Url;
 
-use super::{network, pair_secrets};
+use super::{File, Reader, first_files, network, pair_secrets};
 use crate::config::{Access, Config};
 use crate::verbs::system::{ALERTMANAGER_UNITS, CommandLine, PROMETHEUS_UNITS, Unit, until};
 
@@ -156,6 +156,13 @@ impl Daemon {
     pub(super) fn is_plain(&self) -> bool {
         let is_known = self.access.secret_files().next().is_none() || pair_secrets::is_used(&self.access);
         self.url.starts_with("http://") && is_known
+    }
+
+    /// Its configuration, as yet unchanged. `about` stands for the diff while the file has no line of a person.
+    pub(super) fn configuration(&self, reader: Reader, about: &'static str) -> Result<File> {
+        let mut file = File::shared(&self.file, reader, &self.check)?;
+        (file.about, file.needs_diff) = (about, !first_files::is_one(file.text()));
+        Ok(file)
     }
 
     /// A file beside its configuration.

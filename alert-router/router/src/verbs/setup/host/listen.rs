@@ -6,13 +6,13 @@
 
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use gjallarhorn_setup::disk;
 
 use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
 use super::flags::{self, Change};
-use super::{File, Kind, Reader, Record, alertmanager, network, pair_secrets, prometheus};
+use super::{File, Kind, Reader, Record, alertmanager, network, pair_secrets, ports, prometheus};
 use crate::config::Config;
 
 /// By this line a later run knows the servers that `setup` has installed.
@@ -20,8 +20,6 @@ const MARK: &str = "# `gjallarhorn-router setup` has installed this server.";
 const HINT: &str = "# To reach it from other machines, change the address in --web.listen-address.";
 const GOSSIP_PORT: u16 = 9094;
 const NO_CLUSTER: &str = "--cluster.listen-address=";
-/// Without it, the links in alerts would lead to the name of this machine, where nothing listens.
-const LOCAL_LINKS: &str = "--web.external-url=http://127.0.0.1:9090";
 
 fn defaults(package: &str) -> PathBuf {
     Path::new("/etc/default").join(package)
@@ -31,12 +29,17 @@ fn loopback(port: u16) -> String {
     format!("--web.listen-address=127.0.0.1:{port}")
 }
 
+/// Without this flag, the links in alerts would lead to the name of this machine, where nothing listens.
+fn local_links(port: u16) -> String {
+    format!("--web.external-url=http://127.0.0.1:{port}")
+}
+
 /// Writes the flags of a server that apt is about to install, so that it never listens on other addresses.
-pub(super) fn before_install(package: &str) -> Result<()> {
+pub(super) fn before_install(package: &str, port: u16) -> Result<()> {
     let wanted = match package {
-        _ if package == PROMETHEUS.package => vec![LOCAL_LINKS.into(), loopback(PROMETHEUS.port)],
-        _ if package == ALERTMANAGER.package => vec![NO_CLUSTER.into(), loopback(ALERTMANAGER.port)],
-        _ => vec![loopback(9100)],
+        _ if package == PROMETHEUS.package => vec![local_links(port), loopback(port)],
+        _ if package == ALERTMANAGER.package => vec![NO_CLUSTER.into(), loopback(port)],
+        _ => vec![loopback(port)],
     };
     let (path, changes) = (defaults(package), wanted.into_iter().map(Change::Add).collect::<Vec<_>>());
     // A package that was removed has left its file. An address in it stays.
@@ -57,7 +60,12 @@ pub(super) fn files(prometheus: &Daemon, alertmanager: &Daemon, config: &Config,
     let of_prometheus = match (own_prometheus, &other) {
         (false, _) => Vec::new(),
         (true, None) => close_prometheus(prometheus),
-        (true, Some(_)) => vec![Change::Remove(loopback(PROMETHEUS.port)), Change::Remove(LOCAL_LINKS.into())],
+        (true, Some(_)) if prometheus.command.0.contains(&loopback(ports::SPARE)) => {
+            bail!("{}. Free that port, write it into /etc/default/prometheus, and restart Prometheus", ports::PAIR)
+        }
+        (true, Some(_)) => {
+            vec![Change::Remove(loopback(PROMETHEUS.port)), Change::Remove(local_links(PROMETHEUS.port))]
+        }
     };
     let of_alertmanager = match &other {
         Some(other) => {
@@ -86,7 +94,7 @@ fn unless_set(daemon: &Daemon, flag: String) -> Option<Change> {
 
 fn close_prometheus(daemon: &Daemon) -> Vec<Change> {
     let Some(address) = unless_set(daemon, loopback(PROMETHEUS.port)) else { return Vec::new() };
-    unless_set(daemon, LOCAL_LINKS.into()).into_iter().chain([address]).collect()
+    unless_set(daemon, local_links(PROMETHEUS.port)).into_iter().chain([address]).collect()
 }
 
 fn close_alertmanager(daemon: &Daemon) -> Vec<Change> {

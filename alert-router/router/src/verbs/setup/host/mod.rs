@@ -12,6 +12,7 @@ mod alertmanager;
 mod boot;
 mod cluster;
 mod daemon;
+mod first_files;
 mod flags;
 mod grafana;
 mod hosts;
@@ -19,6 +20,7 @@ mod listen;
 mod network;
 mod packages;
 mod pair_secrets;
+mod ports;
 mod prometheus;
 mod reload;
 mod report;
@@ -91,7 +93,7 @@ pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags:
     if is_first && !hosts.iter().any(|host| network::is_local(&host.address)) {
         hosts.extend(hosts::if_it_answers("127.0.0.1"));
     }
-    let missing = Missing::find(old, is_first)?;
+    let missing = Missing::find(old, is_first, flags.partner.is_some())?;
     let rules = prometheus::rules(Path::new(alerts::SETTINGS))?;
     let (mut new, setup) = router::ask(config_file, old, options, flags)?;
     let installed = missing.provide(flags)?;
@@ -103,7 +105,7 @@ pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags:
     let (prometheus, alertmanager) = (&find(&PROMETHEUS)?, &find(&ALERTMANAGER)?);
     router::connect(&mut new, prometheus, alertmanager)?;
     let run = Run { config_file, old, new: &new, options, flags, prometheus, alertmanager, hosts: &hosts, is_first };
-    let files = run.plan(&setup, rules, &record, missing.has_prometheus()).context("no file was changed")?;
+    let files = run.plan(&setup, rules, &record).context("no file was changed")?;
     if files.is_empty() && record.is_loaded && !flags.names_hosts() {
         check::warn_of_services(&new);
         return Ok(());

@@ -5,13 +5,13 @@ use std::path::Path;
 use anyhow::{Result, bail};
 
 use super::daemon::{ALERTMANAGER, BY_HAND, Daemon, PROMETHEUS};
-use super::{listen, network};
+use super::{first_files, listen, network, ports};
 use crate::config::{Access, Config};
 use crate::terminal::{ask_yes, print};
 use crate::verbs::cli::SetupOptions;
 use crate::verbs::prometheus_version::{BUILD_INFO, BuildInfo, FORMAT_QUERY, too_old, too_old_by};
 use crate::verbs::setup::service;
-use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl};
+use crate::verbs::system::{NODE_EXPORTER_UNITS, Unit, run, systemctl, until};
 
 pub(super) const NODE_EXPORTER: &str = "prometheus-node-exporter";
 
@@ -19,6 +19,8 @@ pub(super) const NODE_EXPORTER: &str = "prometheus-node-exporter";
 #[derive(Debug, Default)]
 pub(super) struct Missing {
     packages: Vec<&'static str>,
+    /// The port of each of them.
+    ports: Vec<u16>,
     /// Services that do not run, or would not after a reboot.
     stopped: Vec<&'static str>,
 }
@@ -28,7 +30,7 @@ impl Missing {
     ///
     /// # Errors
     /// One of the servers is not a service of this machine, but there is one. Prometheus is too old, or would be.
-    pub(super) fn find(config: &Config, offers_all: bool) -> Result<Missing> {
+    pub(super) fn find(config: &Config, offers_all: bool, has_partner: bool) -> Result<Missing> {
         let mut missing = Missing::default();
         for (program, named) in
             [(&PROMETHEUS, config.prometheus.as_slice()), (&ALERTMANAGER, &config.alertmanagers[..])]
@@ -40,14 +42,15 @@ impl Missing {
             }
             match Unit::find(program.units) {
                 Some(unit) if unit.pid.is_some() => missing.stopped.extend(unit.is_disabled().then_some(unit.name)),
-                _ if answers(program.port, "/-/healthy") => bail!(
-                    "nothing was changed: port {} is in use, but not by {}. If that is a {name} in a container, its files are not \
-                     known here. {BY_HAND}",
-                    program.port,
-                    program.units.join(" or ")
-                ),
-                Some(unit) => missing.stopped.push(unit.name),
-                None => missing.packages.push(program.package),
+                Some(unit) => {
+                    if let Some(taken) = ports::conflict(program)? {
+                        print(&format!(
+                            "warning: {taken}. {name} starts only with another one in --web.listen-address.\n"
+                        ));
+                    }
+                    missing.stopped.push(unit.name);
+                }
+                None => missing.add(program.package, ports::choose(program, has_partner)?),
             }
         }
         let has_apt = Path::new("/usr/bin/apt-get").exists();
@@ -60,13 +63,18 @@ impl Missing {
         refuse(if missing.has_prometheus() { old_package() } else { old_service(config) })?;
         missing.stopped.extend(Unit::find(&[service::UNIT]).filter(|unit| unit.is_disabled()).map(|unit| unit.name));
         if offers_all && has_apt && Unit::find(NODE_EXPORTER_UNITS).is_none() && !answers(9100, "/") {
-            missing.packages.push(NODE_EXPORTER);
+            missing.add(NODE_EXPORTER, 9100);
         }
         Ok(missing)
     }
 
+    fn add(&mut self, package: &'static str, port: u16) {
+        self.packages.push(package);
+        self.ports.push(port);
+    }
+
     /// Whether Prometheus will be a new one.
-    pub(super) fn has_prometheus(&self) -> bool {
+    fn has_prometheus(&self) -> bool {
         self.packages.contains(&PROMETHEUS.package)
     }
 
@@ -95,7 +103,10 @@ impl Missing {
             let _ = run(600, &["apt-get", "update"]);
             // A new machine has had no package lists until now.
             refuse(self.has_prometheus().then(old_package).flatten())?;
-            self.packages.iter().try_for_each(|package| listen::before_install(package))?;
+            for (package, port) in self.packages.iter().zip(&self.ports) {
+                listen::before_install(package, *port)?;
+                first_files::before_install(package)?;
+            }
             // What they recommend includes ipmitool, whose service fails on a machine without IPMI.
             let options =
                 ["-o", "DPkg::Lock::Timeout=300", "-o", "DPkg::Options::=--force-confold", "--no-install-recommends"];
@@ -105,6 +116,8 @@ impl Missing {
         self.stopped.iter().for_each(|unit| drop(systemctl(&["reset-failed", unit])));
         let units = self.packages.iter().chain(&self.stopped).copied();
         systemctl(&["enable", "--now"].into_iter().chain(units).collect::<Vec<_>>())?;
+        // It is scraped only if it answers.
+        until(60, || (!self.packages.contains(&NODE_EXPORTER) || answers(9100, "/")).then_some(()));
         Ok(&self.packages)
     }
 }

@@ -12,12 +12,12 @@ use super::daemon::Daemon;
 use super::targets::{ALERTMANAGERS, List, Targets};
 use super::{File, Kind, Reader, network, pair_secrets};
 use crate::alerts::{self, FOLDER};
-use crate::verbs::system::{hostname, until};
+use crate::verbs::system::until;
 
 /// The rules of the exporter's package, which have no settings.
 const PACKAGED: &str = "/usr/share/gjallarhorn-exporter/rules";
 
-/// The comment of the lines that only a Prometheus gets that `setup` has installed. Records have it.
+/// The comment by which a record of version 0.2.0 shows that `setup` has installed Prometheus.
 pub(super) const NAMES_MACHINE: &str = "messages begin with this name";
 
 /// How many seconds it may take to discover something.
@@ -68,7 +68,8 @@ pub(super) struct Configuration<'a> {
 
 impl<'a> Configuration<'a> {
     pub(super) fn read(daemon: &'a Daemon) -> Result<Self> {
-        let file = File::shared(&daemon.file, Reader::Prometheus, &daemon.check)?;
+        let file =
+            daemon.configuration(Reader::Prometheus, "loads the rules, scrapes the hosts, sends to Alertmanager")?;
         let tree = yaml::tree(file.text()).with_context(|| daemon.file.display().to_string())?;
         Ok(Configuration { daemon, file, tree, has_password: false })
     }
@@ -208,20 +209,6 @@ impl<'a> Configuration<'a> {
         let file = quoted(&self.daemon.beside(pair_secrets::TOKEN).display().to_string());
         let line = format!("\nbasic_auth: {{username: {}, password_file: {file}}}", pair_secrets::USER);
         if self.has_password { line } else { String::new() }
-    }
-
-    /// Messages about Debian's two jobs would begin with "localhost". Only for a new Prometheus, because it renames their series.
-    pub(super) fn name_this_machine(&mut self) -> Result<()> {
-        let rule = format!("{{target_label: instance, replacement: {}}}", quoted(&hostname()));
-        for (number, job) in items(&self.tree["scrape_configs"]).iter().enumerate() {
-            let is_debians =
-                matches!(static_targets(job).collect::<Vec<_>>()[..], ["localhost:9090" | "localhost:9100"]);
-            if is_debians && job["relabel_configs"].is_null() {
-                let path = format!("scrape_configs.{number}.relabel_configs");
-                self.file.edit(Edit::new(Action::Append, &path, &rule, NAMES_MACHINE))?;
-            }
-        }
-        Ok(())
     }
 }
 

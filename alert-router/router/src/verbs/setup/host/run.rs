@@ -41,13 +41,7 @@ pub(super) struct Run<'a> {
 
 impl Run<'_> {
     /// The files that are not as they should be, in the order of writing.
-    pub(super) fn plan(
-        self,
-        setup: &Setup,
-        rules: Vec<File>,
-        record: &Record,
-        is_new_prometheus: bool,
-    ) -> Result<Vec<File>> {
+    pub(super) fn plan(self, setup: &Setup, rules: Vec<File>, record: &Record) -> Result<Vec<File>> {
         let (mut files, token) = router::files(self.config_file, self.old, self.new, setup)?;
         let router = &local::address(self.new);
         let mut scraping = prometheus::Configuration::read(self.prometheus)?;
@@ -81,9 +75,6 @@ impl Run<'_> {
 
         self.send_alerts(&mut scraping, other.as_ref())?;
         scraping.load_rules()?;
-        if is_new_prometheus {
-            scraping.name_this_machine()?;
-        }
         for list in targets.lists() {
             if !scraping.scrapes(list) && !list.is_empty() {
                 scraping.scrape(list, &targets.foreign)?;

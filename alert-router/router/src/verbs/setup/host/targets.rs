@@ -185,9 +185,7 @@ impl Targets {
             self.router.set(ROUTER, &name, router);
         }
         for (job, daemon) in daemons {
-            // Debian's file has a job for Prometheus.
-            let is_coming = daemon.unit.pid.is_none() && job == "prometheus";
-            if daemon.is_plain() && !is_coming && self.scraper(&daemon.address()).is_none() {
+            if daemon.is_plain() && self.scraper(&daemon.address()).is_none() {
                 let group = self.others.set(job, &name, &daemon.address());
                 let path = Some(daemon.path()).filter(|path| !path.is_empty());
                 group.labels.extend(path.map(|path| ("__metrics_path__".to_owned(), format!("{path}/metrics"))));
