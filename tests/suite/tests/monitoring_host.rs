@@ -13,6 +13,7 @@ use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::debian::{self, Debian, NETWORK, TIMEOUT};
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::namespaces::Namespaces;
+use gjallarhorn_rig::place::checkout;
 use gjallarhorn_rig::wait::until;
 
 use crate::installed::packages;
@@ -75,6 +76,29 @@ impl Home {
             is_wanted(&last).then_some(()).or_else(|| self.first().shell("sleep 1").ok().and(None))
         });
         found.with_context(|| last.clone()).map(|()| last)
+    }
+
+    /// Installs the exporter with a recorded pool. `/srv/machine/pool` links to its state, which is `healthy` or `exhausted`.
+    fn install_with_pool(&self, number: usize, state: &str) -> Result<()> {
+        let (host, recordings) = (&self.hosts[number], checkout().join("common/zfs/fixtures/2.3.9"));
+        ["healthy", "exhausted"].iter().try_for_each(|state| host.put(&recordings.join(state), "/srv/machine"))?;
+        host.shell(&format!(
+            "cd /srv/machine; mkdir sys; ln -s {state} pool; ln -s pool/proc pool/dev .; ln -s ../pool/sys/module sys/
+            printf '[Service]\\nExecStart=\\nExecStart=/usr/bin/gjallarhorn-exporter serve --root /srv/machine\\n' |
+              install -D -m 644 /dev/stdin /etc/systemd/system/gjallarhorn-exporter.service.d/recorded.conf
+            dpkg --install ~/dist/gjallarhorn-exporter_*.deb"
+        ))
+        .map(drop)
+    }
+
+    /// Waits for a message that rang, and that has all of these words now.
+    fn phone(&self, words: &[&str]) -> Result<()> {
+        let lines = || self.discord.messages().into_iter().filter(Message::rang).map(|one| one.content().to_string());
+        let found = until("a message", Duration::from_secs(600), || {
+            lines().find(|line| words.iter().all(|word| line.contains(word)))
+        });
+        println!("📱 {}", found.with_context(|| format!("no {words:?} in {:#?}", lines().collect::<Vec<_>>()))?);
+        Ok(())
     }
 
     fn tests_that_rang(&self) -> usize {

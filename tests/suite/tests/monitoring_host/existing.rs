@@ -121,6 +121,25 @@ fn their_alerts_go_where_they_went_on_debian_13() -> Result<()> {
     each_shape("trixie")
 }
 
+#[test]
+#[ignore = "needs root and `make package`"]
+fn relabelled_alerts_a_null_receiver_and_debians_job_are_judged_rightly() -> Result<()> {
+    let home = &prepared("trixie")?;
+    home.first().shell(
+        r#"cd /etc/prometheus
+        sed -i '/^alerting:/a\  alert_relabel_configs: [{source_labels: [instance], regex: "(.*):[0-9]+", target_label: instance}]' prometheus.yml
+        printf 'route:\n  receiver: "null"\nreceivers:\n  - name: "null"\n' >alertmanager.yml
+        grep alert_relabel_configs prometheus.yml; systemctl restart prometheus prometheus-alertmanager"#,
+    )?;
+    let before = home.first().shell(FILES)?;
+    let node = "warning: alerts from the node_exporter of pi-1 call their host `localhost`";
+    let said = home.says(SETUP, 0, &["4/5 delivered to phone", "`null` sends nothing", node])?;
+    ensure!(!said.contains("your receiver too"));
+    home.says(UNDO, 0, &["The setup is undone"])?;
+    ensure!(home.first().shell(FILES)? == before, "not all files are as they were");
+    Ok(())
+}
+
 fn each_shape(suite: &str) -> Result<()> {
     let home = &prepared(suite)?;
     for (number, name) in SHAPES.into_iter().enumerate() {

@@ -34,6 +34,31 @@ fn hosts_and_settings_are_changed_later() -> Result<()> {
     a_failed_reload_is_named(&home)
 }
 
+/// A socket unit holds the port, as Cockpit's does.
+#[test]
+#[ignore = "needs root and `make package`"]
+fn port_9090_is_in_use_and_a_dead_host_is_removed() -> Result<()> {
+    let mut home = Home::boot("bookworm", 2)?;
+    home.install_with_pool(1, "exhausted")?;
+    home.first().shell(&format!("dpkg --install dist/gjallarhorn-*.deb; echo {} >url", home.discord.url()))?;
+    home.first().shell("systemd-run --unit=cockpit --socket-property=ListenStream=9090 sleep infinity")?;
+    let setup = "gjallarhorn-router setup odin --yes --discord-webhook-url-file url";
+    home.says(&format!("{setup} --partner pi-2"), 1, &["nothing was changed: port 9090 is in use by cockpit.socket"])?;
+    let said = home.says(setup, 0, &["Prometheus gets port 19090", "The setup is complete"])?;
+    ensure!(!said.contains("+++ /etc/prometheus") && !said.contains("warning"), "new servers need only a summary");
+    ensure!(!home.says("cat /etc/prometheus/*.yml", 0, &[])?.contains("example"));
+    let scraped = "promtool query instant http://127.0.0.1:19090 'up{instance=\"pi-1\"} == 1'";
+    home.until(scraped, |up| ["node", "prometheus", "alertmanager"].iter().all(|job| up.contains(job)))?;
+
+    home.phone(&["🔴 odin", "pool"])?;
+    home.hosts[1].cut_power()?;
+    home.until("gjallarhorn-router close", |unknown| unknown.contains("odin"))?;
+    home.says("gjallarhorn-router setup --yes --remove odin", 0, &["within ten minutes"])?;
+    home.phone(&["odin", "removed"])?;
+    home.until("gjallarhorn-router close", |unknown| unknown.contains("No alert is unknown"))?;
+    home.says("gjallarhorn-router setup --undo --yes", 0, &["The setup is undone"]).map(drop)
+}
+
 fn follow_the_readme(suite: &str) -> Result<Home> {
     let home = Home::boot(suite, 4)?;
     let screen = installed::follow_the_readme(&home.hosts, &home.discord.url())?;

@@ -24,6 +24,8 @@ pub(super) struct Prometheus {
     pub(super) roles: Vec<Series>,
     /// The hostnames that the scraped exporters see.
     pub(super) hosts: Vec<Series>,
+    /// The same of the node_exporters.
+    pub(super) nodes: Vec<Series>,
     /// Its rules.
     pub(super) groups: Vec<Group>,
     /// Whether its last reload worked; `None` if it does not say.
@@ -75,7 +77,7 @@ pub(super) struct Labels {
     pub(super) role: String,
     pub(super) hostname: String,
     #[serde(flatten)]
-    others: BTreeMap<String, String>,
+    pub(super) others: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -156,6 +158,7 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
     }
     let roles: Answer<Found> = server.get("/api/v1/query?query=gjallarhorn_role_active%3D%3D1").await?;
     let hosts: Answer<Found> = server.get("/api/v1/query?query=node_conformity_info").await?;
+    let nodes: Answer<Found> = server.get("/api/v1/query?query=node_uname_info").await?;
     let rules: Answer<Groups> = server.get("/api/v1/rules?exclude_alerts=true").await?;
     let alertmanagers: Answer<Alertmanagers> = server.get("/api/v1/alertmanagers").await?;
     let config: Option<Answer<Yaml>> = server.get("/api/v1/status/config").await.ok();
@@ -163,6 +166,7 @@ pub(super) async fn ask(server: &Server) -> Result<Prometheus> {
         targets: targets.data.active_targets,
         roles: roles.data.result,
         hosts: hosts.data.result,
+        nodes: nodes.data.result,
         groups: rules.data.groups,
         has_reloaded,
         alerting: config

@@ -8,6 +8,7 @@ use super::alertmanager::{Alertmanager, Receiver};
 use super::finding::{Finding, Kind, names, shown, time};
 use super::routes::{Condition, Known, Route};
 use super::shipped::{self, ALERTS, WATCHDOG};
+use crate::alerts::LABEL;
 
 /// The longest `repeat_interval`, in seconds, with which a critical alert reminds in time.
 const LONGEST_REPEAT: u64 = 4 * 3600;
@@ -39,10 +40,12 @@ impl Alerts {
     /// `target_labels` are those that Prometheus gives to what it scrapes. Its external labels are seen on the Watchdog.
     pub(super) fn new(alertmanager: &Alertmanager, target_labels: &BTreeSet<String>) -> Alerts {
         let mut external: BTreeSet<Labels> = alertmanager.own_watchdogs().map(|alert| alert.labels.clone()).collect();
+        let mut open = shipped::data_labels();
         if external.is_empty() {
+            // Only the Watchdog shows whether the rules have the label by which `setup` routes.
+            open.insert(LABEL.0.to_owned());
             external.insert(Labels::new());
         }
-        let mut open = shipped::data_labels();
         open.extend(target_labels.iter().cloned());
         let others = || ALERTS.iter().filter(|alert| alert.name != WATCHDOG);
         let with = |external: Labels| {
@@ -241,6 +244,19 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
+
+    #[test]
+    fn before_the_first_watchdog_the_route_of_setup_is_no_mistake() {
+        let kinds = |matcher: &str| {
+            let root = json!({"receiver": "discord", "routes": [{"receiver": "own", "matchers": [matcher]}]});
+            let route = Route::new(&serde_json::from_value(root).unwrap(), &Route::default());
+            let own = Own { likely: ["own"].into(), ..Own::default() };
+            let findings = astray(&route, &own, &Alerts::new(&Alertmanager::default(), &BTreeSet::new()));
+            findings.iter().map(|finding| finding.kind).collect::<Vec<_>>()
+        };
+        assert_eq!(kinds("rules=\"gjallarhorn\""), [Kind::NotChecked]);
+        assert_eq!(kinds("team=\"db\""), [Kind::Mistake]);
+    }
 
     #[test]
     fn a_long_repeat_interval_counts_only_on_the_way_to_this_router() {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use super::finding::{Finding, names, shown, time};
+use super::finding::{Finding, Kind, names, shown, time};
 use super::prometheus::{Labels, Origin, Prometheus, Series, Target};
 use super::rules::LONGEST_INTERVAL;
 use super::server::{address, host, seconds};
@@ -18,6 +18,7 @@ pub(super) fn judge(prometheus: &Prometheus) -> Vec<Finding> {
     findings.extend(router(prometheus));
     findings.extend(twice(prometheus));
     findings.extend(instances(prometheus));
+    findings.extend(node_instances(prometheus));
     findings.extend(intervals(prometheus));
     let new = ours(prometheus).filter(|target| target.health == "unknown").map(|target| &target.labels.origin.instance);
     let new: BTreeSet<&String> = new.collect();
@@ -143,6 +144,28 @@ fn instances(prometheus: &Prometheus) -> Vec<Finding> {
             let lines = format!("static_configs:\n  - targets: ['{target}']\n    labels: {{ instance: {name} }}");
             findings.push(Finding::new(what, lines));
         }
+    }
+    findings
+}
+
+/// node_exporters whose `instance` does not name their host. It is only a warning, because their jobs are the user's own.
+fn node_instances(prometheus: &Prometheus) -> Vec<Finding> {
+    let (urls, mut findings) = (urls(prometheus), Vec::new());
+    for Series { metric: Labels { origin, others, .. } } in &prometheus.nodes {
+        let (Some(name), Some(url)) = (others.get("nodename"), urls.get(origin)) else { continue };
+        let called = host(&origin.instance);
+        // Any other name was chosen by a person. In a container, `nodename` is not the host's.
+        if called != "localhost" && called.trim_matches(['[', ']']).parse::<IpAddr>().is_err() {
+            continue;
+        }
+        let (job, called, name) = (shown(&origin.job), shown(called), shown(short(name)));
+        let what = format!("alerts from the node_exporter of {name} call their host `{called}`. In the job `{job}`:");
+        let lines = if others.contains_key("pod") {
+            "relabelings: [{sourceLabels: [__meta_kubernetes_pod_node_name], targetLabel: instance}]".to_owned()
+        } else {
+            format!("static_configs:\n  - targets: ['{}']\n    labels: {{ instance: {name} }}", shown(&address(url)))
+        };
+        findings.push(Finding { kind: Kind::Warning, ..Finding::new(what, lines) });
     }
     findings
 }

@@ -25,6 +25,10 @@ use crate::verbs::setup::{questions, service};
 use crate::verbs::system::{self, Unit};
 use crate::verbs::{check, local};
 
+const REMOVED: &str = "\
+Its open alerts end as \"removed\" within ten minutes. If one stays, this lists and closes it: sudo gjallarhorn-router close
+";
+
 /// What a run knows.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Run<'a> {
@@ -186,6 +190,7 @@ impl Run<'_> {
         report::scraped(self.prometheus, self.hosts).map_err(|error| anyhow::anyhow!("{error:#}\n{stays}"))?;
         if !self.flags.remove.is_empty() {
             print(&format!("No longer monitored: {}\n", self.flags.remove.join(", ")));
+            print(REMOVED);
         }
         if !is_tested {
             return Ok(());

@@ -112,8 +112,10 @@ groups:
         self.prometheus.reload()
     }
 
+    /// By an annotation, because `alert_relabel_configs` may change any label.
     fn is_ours(&self, alert: &Value) -> bool {
-        alert["labels"]["alertname"] == NAME && alert["labels"]["instance"] == self.instance()
+        let id = format!("{NAME}/critical/{}", self.began);
+        alert["annotations"]["evidence"].as_str().is_some_and(|evidence| evidence.contains(&id))
     }
 
     fn fires(&self) -> bool {
