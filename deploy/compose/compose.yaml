@@ -37,8 +37,8 @@ services:
       TZ: ${TZ:-UTC}
     secrets: [token, discord-url]
     volumes:
-      - ./router.yaml:/etc/gjallarhorn/router.yaml:ro
-      - ./alerts.yaml:/etc/gjallarhorn/alerts.yaml:ro
+      # The whole folder, so that it sees the router.yaml and alerts.yaml that an editor has replaced. `secrets` is closed to its user.
+      - .:/etc/gjallarhorn:ro
       - router:/var/lib/gjallarhorn-router
 
   alertmanager:

@@ -64,6 +64,10 @@ fn the_files_of_compose_carry_alerts_to_the_router() -> Result<()> {
         "{image} is not of this version"
     );
 
+    // A file that is mounted alone keeps its old content when an editor replaces it.
+    let mut mounted = model["services"]["router"]["volumes"].as_array().context("the volumes of the router")?.iter();
+    ensure!(!mounted.any(|volume| volume["source"].as_str().is_some_and(|path| folder.join(path).is_file())));
+
     let home = Home::boot("trixie", 2)?;
     let host = home.first();
     start_exporter_as_on_truenas(&home.hosts[1])?;
