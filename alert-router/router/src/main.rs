@@ -2,9 +2,8 @@
 
 use std::process::ExitCode;
 
-use clap::Parser as _;
-use gjallarhorn_router::verbs::{self, cli::Cli};
+use gjallarhorn_router::verbs::{self, cli};
 
 fn main() -> ExitCode {
-    verbs::run(Cli::parse())
+    verbs::run_matches(&cli::command().get_matches()).unwrap_or_else(|error| error.exit())
 }

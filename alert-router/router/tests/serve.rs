@@ -22,6 +22,8 @@ mod hostile;
 mod refused;
 #[path = "serve/scrapes.rs"]
 mod scrapes;
+#[path = "serve/status.rs"]
+mod status;
 #[path = "serve/unknown.rs"]
 mod unknown;
 

@@ -13,6 +13,7 @@ pub mod hosts;
 pub mod login;
 pub mod maintenance;
 mod notice;
+pub(crate) mod overview;
 pub mod problems;
 pub mod runbooks;
 mod senders;

@@ -155,6 +155,7 @@ fn with_controls(mut site: Site, alerts: AlertPages) -> Site {
     routes.extend(alerts.routes());
     routes.extend(Login::routes(access));
     routes.extend(pages::close::routes(controls));
+    routes.push(pages::overview::route(controls));
     if let Some(key) = access.key.clone() {
         routes.extend(Actions { key, shared: shared.clone(), events: events.clone(), alertmanagers }.routes());
         routes.extend(pages::maintenance::routes(controls));

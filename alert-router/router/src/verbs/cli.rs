@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
+use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
 use gjallarhorn_release::{Destination, VERSION};
 use gjallarhorn_service::log;
 
@@ -18,6 +18,7 @@ Examples:
                                                       mail server accept the login? Sends nothing
   gjallarhorn-router check --prometheus http://127.0.0.1:9090 --alertmanager http://127.0.0.1:9093
                                                       and will every alert get from the exporters to this router?
+  sudo gjallarhorn-router status                      the hosts, what is open, and whether alerts arrive
   gjallarhorn-router alerts                           all alerts with their thresholds, waiting times and severities
   sudo gjallarhorn-router alerts apply                use what you have changed in /etc/gjallarhorn/alerts.yaml
   gjallarhorn-router send-test                        one message of each severity to every target: did it ring?
@@ -181,6 +182,26 @@ pub enum Verb {
     /// Print the man page
     #[command(hide = true)]
     Man,
+}
+
+// `Verb` was released as an exhaustive enum, so newer verbs are here. A doc comment would replace the text of `--help`.
+#[derive(Clone, Debug, Subcommand)]
+pub(super) enum NewerVerb {
+    /// Show the hosts and their versions, what is open, and when alerts were last proven to arrive
+    ///
+    /// Asks the router on this machine, so run it with sudo. Exit code 0 if it answers, whatever is open.
+    #[command(display_order = 2)]
+    Status {
+        /// Print JSON
+        #[arg(long)]
+        json: bool,
+    },
+}
+
+/// The whole command line: [`Cli`], and the verbs that are newer than [`Verb`].
+#[must_use]
+pub fn command() -> clap::Command {
+    NewerVerb::augment_subcommands(Cli::command())
 }
 
 /// Flags of `alerts`.

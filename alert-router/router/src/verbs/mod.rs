@@ -14,22 +14,34 @@ pub mod render;
 pub mod send_test;
 pub mod serve;
 pub mod setup;
+mod status;
 mod system;
 
 use std::process::ExitCode;
 
-use clap::CommandFactory as _;
+use clap::FromArgMatches as _;
 use clap_complete::Shell;
 
 use crate::config::Config;
 use crate::serve::reload::Source;
 pub use crate::terminal::print;
-use cli::{Cli, Verb};
+use cli::{Cli, NewerVerb, Options, Verb};
 
 /// Something failed.
 pub const FAILED: u8 = 1;
 /// Flags or configuration are wrong.
 pub const WRONG: u8 = 2;
+
+/// Does what the arguments of [`cli::command`] ask for.
+///
+/// # Errors
+/// They are those of another command.
+pub fn run_matches(matches: &clap::ArgMatches) -> Result<ExitCode, clap::Error> {
+    let Ok(NewerVerb::Status { json }) = NewerVerb::from_arg_matches(matches) else {
+        return Cli::from_arg_matches(matches).map(run);
+    };
+    Ok(status::run(&Options { allow_unauthenticated: true, ..Options::from_arg_matches(matches)? }, json))
+}
 
 /// Does what was asked.
 #[must_use]
@@ -87,7 +99,7 @@ pub fn complain(error: &dyn std::error::Error) {
 #[must_use]
 pub fn completions(shell: Shell) -> ExitCode {
     let mut text = Vec::new();
-    clap_complete::generate(shell, &mut Cli::command(), "gjallarhorn-router", &mut text);
+    clap_complete::generate(shell, &mut cli::command(), "gjallarhorn-router", &mut text);
     print(&String::from_utf8_lossy(&text));
     ExitCode::SUCCESS
 }
@@ -97,7 +109,7 @@ pub fn completions(shell: Shell) -> ExitCode {
 pub fn man_page() -> ExitCode {
     let mut text = Vec::new();
     // Writing to memory cannot fail.
-    let _ = clap_mangen::Man::new(Cli::command()).render(&mut text);
+    let _ = clap_mangen::Man::new(cli::command()).render(&mut text);
     print(&String::from_utf8_lossy(&text));
     ExitCode::SUCCESS
 }

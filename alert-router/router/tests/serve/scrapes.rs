@@ -6,20 +6,25 @@ use super::*;
 
 /// A Prometheus with the targets odin, which is down, and thor, which is up.
 fn prometheus() -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").expect("binds");
-    let address = listener.local_addr().expect("has an address");
     let series =
         |host: &str, value: &str| json!({"metric": {"job": "kubelet", "instance": host}, "value": [1.0, value]});
+    answering(move |query| match query {
+        query if query.starts_with("up ") => vec![series("odin", "0"), series("thor", "1")],
+        query if query.contains("up") => vec![series("thor", "1")],
+        _ => Vec::new(),
+    })
+}
+
+/// The URL of a Prometheus that answers each query with these series.
+pub(super) fn answering(result: impl Fn(&str) -> Vec<serde_json::Value> + Send + 'static) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").expect("binds");
+    let address = listener.local_addr().expect("has an address");
     std::thread::spawn(move || {
         for stream in listener.incoming().map_while(Result::ok) {
             let mut reader = BufReader::new(stream);
             let head: String =
                 reader.by_ref().lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
-            let result = match head.split_once("query=").map_or("", |(_, query)| query) {
-                query if query.starts_with("up ") => vec![series("odin", "0"), series("thor", "1")],
-                query if query.contains("up") => vec![series("thor", "1")],
-                _ => Vec::new(),
-            };
+            let result = result(head.split_once("query=").map_or("", |(_, query)| query));
             let answer = json!({"status": "success", "data": {"resultType": "vector", "result": result}}).to_string();
             let head = format!("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: {}", answer.len());
             let _ = write!(reader.get_mut(), "{head}\r\n\r\n{answer}");

@@ -3,9 +3,7 @@
 use std::path::Path;
 
 use anyhow::Result;
-use clap::CommandFactory as _;
 use clap::error::ErrorKind;
-use gjallarhorn_router::verbs::cli::Cli as Router;
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 
 use crate::tree;
@@ -199,7 +197,7 @@ fn program_of(word: &str) -> Option<&str> {
 /// Why the program would refuse its command line.
 fn refused(words: &[String]) -> Option<String> {
     let command = match program_of(words.first()?)? {
-        "gjallarhorn-router" => Router::command(),
+        "gjallarhorn-router" => gjallarhorn_router::verbs::cli::command(),
         _ => gjallarhorn_exporter::command(),
     };
     let count = words.len();

@@ -74,6 +74,7 @@ pub(super) fn next_steps(config: &Config) -> String {
         ("Remove one", "sudo gjallarhorn-router setup --remove HOST".to_owned()),
         ("More targets", "sudo gjallarhorn-router setup".to_owned()),
         ("Thresholds, alerts on or off", SETTINGS.to_owned()),
+        ("Hosts and open alerts", "sudo gjallarhorn-router status".to_owned()),
         ("Check everything", "sudo gjallarhorn-router check".to_owned()),
     ]);
     let rows: String = rows.iter().map(|(what, how)| format!("  {what:30}{how}\n")).collect();
