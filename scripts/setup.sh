@@ -14,7 +14,7 @@
 #   arm64   compile and link for arm64, and run the programs under qemu's user emulation
 #   fuzz    the C++ compiler for libFuzzer
 #   package Python, to download the C compiler and linker for static builds into the cache
-#   prove   lintian, git, curl
+#   prove   lintian, git, curl, nftables
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 
@@ -22,7 +22,7 @@
 needs() {
   case $1 in
     root | conda) ;;
-    prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' 'strace strace' 'dpkg-scanpackages dpkg-dev' ;;
+    prove) printf '%s\n' 'lintian lintian' 'git git' 'curl curl' 'strace strace' 'nft nftables' 'dpkg-scanpackages dpkg-dev' ;;
     build) printf '%s\n' 'cc gcc' '/usr/include/stdlib.h libc6-dev' '/usr/share/zoneinfo/UTC tzdata' ;;
     peers)
       printf '%s\n' 'openssl openssl' 'unshare util-linux' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' \

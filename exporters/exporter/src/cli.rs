@@ -90,7 +90,7 @@ impl Options {
 }
 
 /// Flags of `setup`.
-#[derive(Clone, Copy, Debug, Args)]
+#[derive(Clone, Debug, Args)]
 pub(crate) struct SetupFlags {
     /// Ask nothing, for scripts. Backups are then only proposed
     #[arg(long)]
@@ -104,6 +104,9 @@ pub(crate) struct SetupFlags {
     /// Also start the timer that reads the health of the disks with smartctl, as root and without network
     #[arg(long, conflicts_with = "undo")]
     pub(crate) smart: bool,
+    /// Answer only these monitoring hosts, this host and the members of its cluster: names, addresses or networks; may be repeated
+    #[arg(long, value_name = "HOST", value_delimiter = ',', conflicts_with = "undo")]
+    pub(crate) allow_from: Vec<String>,
 }
 
 /// Flags of `read-smart`.

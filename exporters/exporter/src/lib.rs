@@ -8,6 +8,7 @@ mod archive;
 mod assembly;
 mod catalog;
 mod cli;
+mod clients;
 mod explanations;
 mod manager;
 mod paths;

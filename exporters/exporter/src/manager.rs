@@ -50,6 +50,11 @@ impl RoleManager {
         Ok(RoleManager { options, paths, settings, seen, health, roles, explanations, running })
     }
 
+    /// The configuration that is in force.
+    pub(crate) fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
     /// The running roles.
     pub(crate) fn roles(&self) -> &Roles {
         &self.roles
@@ -72,6 +77,9 @@ impl RoleManager {
         if settings.old_metric_labels != self.settings.old_metric_labels {
             self.health.set_old_labels(settings.old_metric_labels);
             restarted.push("metrics about sources");
+        }
+        if settings.allow_from != self.settings.allow_from {
+            restarted.push("the check of `allow-from`");
         }
         self.settings = settings;
         Ok(outcome(&restarted, &self.discover()))

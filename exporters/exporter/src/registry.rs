@@ -18,6 +18,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use crate::catalog::Chapter;
+use crate::clients::Network;
 use crate::paths::Paths;
 
 /// Makes the section of the configuration file and the row in [`ROLES`] for each role. It is a macro because the sections have
@@ -32,6 +33,10 @@ macro_rules! roles {
             /// Whether metrics whose labels have changed are served with those of the first release instead.
             #[serde(rename = "old-metric-labels")]
             pub(crate) old_metric_labels: bool,
+            /// The addresses and networks that may ask the exporter, besides this host and the members of its cluster. Empty: all.
+            #[serde(rename = "allow-from")]
+            #[schemars(with = "Vec<String>")]
+            pub(crate) allow_from: Vec<Network>,
         }
 
         $(impl Registered for $role {

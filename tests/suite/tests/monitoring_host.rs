@@ -3,6 +3,7 @@
 #![expect(clippy::print_stdout, reason = "the commands and their output are the transcript of an installation")]
 
 mod compose;
+mod dmz;
 mod existing;
 mod fresh;
 mod two;

@@ -11,6 +11,7 @@ use gjallarhorn_service::{Failure, FailureKind, lock, runtime};
 
 use crate::assembly;
 use crate::cli::Options;
+use crate::clients::Clients;
 use crate::explanations::Explanations;
 use crate::manager::RoleManager;
 use crate::paths::Paths;
@@ -40,11 +41,18 @@ pub(super) fn run(options: &Options, paths: &Paths) -> anyhow::Result<ExitCode> 
         // The role checks itself that these requests come from a member of its cluster, which has no user here.
         let members = manager.roles().answers().at(gjallarhorn_role_quorum::exporter::MEMBERS_PATH).guard(|_| Ok(()));
         let site = site.route(members).route(explanations.route()).fallback(manager.roles().answers());
+        let clients = Clients::default();
+        clients.set(&manager.settings().allow_from);
+        let (guard, own) = (clients.clone(), listeners.addresses());
+        let site = site.guard(move |head| guard.admit(head, &own));
         // The lock is held while files are read and written. Only the threads for reload and discovery take it, never the event
         // loop.
         let manager = Arc::new(Mutex::new(manager));
         discover_regularly(Arc::clone(&manager))?;
-        let reload = move || lock(&manager).reload();
+        let reload = move || {
+            let mut manager = lock(&manager);
+            manager.reload().inspect(|_| clients.set(&manager.settings().allow_from))
+        };
         Program::new(site, listeners).web_config(web_config).reload(reload).run().await
     })?;
     Ok(ExitCode::SUCCESS)

@@ -1,8 +1,9 @@
 //! `setup`: asks each role what it needs on this host, shows all changes, makes them, and restarts the service.
 //!
-//! - [`drop_in`]: the rights of the service. [`service`]: restarts it, and says what it reads.
+//! - [`allow`]: who may ask. [`drop_in`]: the rights of the service. [`service`]: restarts it, and says what it reads.
 //! - The part of a role is in its crate, behind [`gjallarhorn_service::exporter::Exporter`].
 
+mod allow;
 mod drop_in;
 mod service;
 
@@ -42,7 +43,7 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
         output: &mut io::stdout(),
     };
     let file = options.config_file().unwrap_or_else(|| PathBuf::from(DEFAULT_FILE));
-    let mut files = if flags.undo { undo(&file, setup)? } else { changes(&file, settings, &candidates, setup)? };
+    let mut files = if flags.undo { undo(&file, setup)? } else { changes(&file, settings, &candidates, flags, setup)? };
     let steps = steps_of_roles(&mut files, setup)?;
     let files = plan::needed(files);
     let is_done = files.is_empty() && steps.is_empty();
@@ -97,8 +98,10 @@ fn changes(
     path: &Path,
     mut settings: Settings,
     candidates: &[Candidate],
+    flags: &SetupFlags,
     setup: &mut Setup<'_>,
 ) -> anyhow::Result<Vec<File<()>>> {
+    let mut allowed = allow::resolve(flags.allow_from.iter().map(String::as_str))?;
     setup.print("This host has:\n")?;
     for candidate in candidates.iter().filter(|candidate| candidate.runs()) {
         setup.print(&format!("  {}\n", discover::line(candidate)))?;
@@ -108,6 +111,13 @@ fn changes(
         if let Some(edit) = (kind.configure)(&settings, path, text.as_deref().unwrap_or_default(), setup)? {
             (settings, text) = (parse("the new configuration", &edit.text)?, Some(edit.text));
         }
+    }
+    if allowed.is_empty() && settings.allow_from.is_empty() {
+        allowed = allow::offer(setup)?;
+    }
+    if !allowed.is_empty() {
+        let new = allow::written(text.as_deref().unwrap_or_default(), &allowed)?;
+        (settings, text) = (parse("the new configuration", &new)?, Some(new));
     }
     Ok(vec![file(path, text)?, drop_in::file(setup.root, &drop_in::needed(setup.root, &settings))?])
 }

@@ -18,6 +18,7 @@ nothing was changed, because not every exporter answers.
 - Is it running? On that host: systemctl status gjallarhorn-exporter
 - If the name is not known here, give the address too, as in odin=192.168.1.10
 - A firewall must let this machine reach its port
+- With status 403, this machine's address is missing in `allow-from` of that host's exporter.yaml
 - --skip-check adds a host that is switched off, or whose exporter needs TLS or a password";
 
 /// A host to monitor.
