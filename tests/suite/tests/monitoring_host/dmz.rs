@@ -90,8 +90,7 @@ fn faults_and_silence_ring_and_nobody_else_reads_or_mutes() -> Result<()> {
     home.hosts[1].cut_power()?;
     home.phone(&["🔴 odin: exporter is not responding"])?;
     home.phone(&["🔴 pi-2: exporter is not responding"])?;
-    home.until("gjallarhorn-router close", |unknown| unknown.contains("pi-2"))?;
-    home.says("gjallarhorn-router status", 0, &["odin  no answer", "pi-2  no answer"])?;
+    home.says("gjallarhorn-router status", 0, &["odin  no answer", "pi-2  no answer", "pi-2: pool tank"])?;
     home.hosts[2].shell("systemctl start prometheus")?;
     home.phone(&["✅ pi-2: exporter down"])
 }

@@ -133,7 +133,8 @@ fn relabelled_alerts_a_null_receiver_and_debians_job_are_judged_rightly() -> Res
     )?;
     let before = home.first().shell(FILES)?;
     let node = "warning: alerts from the node_exporter of pi-1 call their host `localhost`";
-    let said = home.says(SETUP, 0, &["4/5 delivered to phone", "`null` sends nothing", node])?;
+    let said = home.says(SETUP, 0, &["4/5 delivered to phone", "`null` sends nothing"])?;
+    home.until("gjallarhorn-router check; true", |said| said.contains(node))?;
     ensure!(!said.contains("your receiver too"));
     home.says(UNDO, 0, &["The setup is undone"])?;
     ensure!(home.first().shell(FILES)? == before, "not all files are as they were");

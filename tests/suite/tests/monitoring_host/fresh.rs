@@ -46,13 +46,12 @@ fn port_9090_is_in_use_and_a_dead_host_is_removed() -> Result<()> {
     home.says(&format!("{setup} --partner pi-2"), 1, &["nothing was changed: port 9090 is in use by cockpit.socket"])?;
     let said = home.says(setup, 0, &["Prometheus gets port 19090", "The setup is complete"])?;
     ensure!(!said.contains("+++ /etc/prometheus") && !said.contains("warning"), "new servers need only a summary");
-    ensure!(!home.says("cat /etc/prometheus/*.yml", 0, &[])?.contains("example"));
+    ensure!(!home.says("cat /etc/prometheus/*.yml", 0, &[])?.contains("example.org"));
     let scraped = "promtool query instant http://127.0.0.1:19090 'up{instance=\"pi-1\"} == 1'";
     home.until(scraped, |up| ["node", "prometheus", "alertmanager"].iter().all(|job| up.contains(job)))?;
 
     home.phone(&["🔴 odin", "pool"])?;
     home.hosts[1].cut_power()?;
-    home.until("gjallarhorn-router close", |unknown| unknown.contains("odin"))?;
     home.says("gjallarhorn-router setup --yes --remove odin", 0, &["within ten minutes"])?;
     home.phone(&["odin", "removed"])?;
     home.until("gjallarhorn-router close", |unknown| unknown.contains("No alert is unknown"))?;

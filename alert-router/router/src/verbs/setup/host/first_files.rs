@@ -12,6 +12,8 @@ const OF_PROMETHEUS: &str = "\
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
+  # As in Debian's file. Both machines of a pair need the same labels.
+  external_labels: {monitor: example}
 ";
 const OF_ALERTMANAGER: &str = "\
 # Written by `gjallarhorn-router setup`, which keeps what you change here.
