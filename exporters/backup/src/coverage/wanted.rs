@@ -39,7 +39,7 @@ pub(super) fn of(originals: Originals<'_>, config: &Config) -> Wanted {
     let is_scratch = |data: &Data<'_>| data.is_scratch() || names(&config.scratch.0, data);
     let (scratch, needed): (Vec<_>, Vec<_>) = originals.data().into_iter().partition(is_scratch);
     let folder = |data: &Data<'_>| {
-        let size = data.whole().and_then(|dataset| dataset.size);
+        let size = data.whole().filter(|dataset| dataset.has_data).and_then(|dataset| dataset.size);
         Some(WantedFolder { host: data.disks.host.clone(), path: data.path?.to_owned(), created: data.created, size })
     };
     let mounts = originals.file_systems.mounts.iter().map(|mount| mount.point.as_str());

@@ -26,7 +26,7 @@ pub(crate) struct WantedFolder {
     pub(crate) host: Option<String>,
     pub(crate) path: String,
     pub(crate) created: Timestamp,
-    /// The bytes of a dataset before compression.
+    /// The bytes of a dataset with data, before compression.
     pub(crate) size: Option<u64>,
 }
 

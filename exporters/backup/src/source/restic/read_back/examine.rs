@@ -65,7 +65,9 @@ impl<'a> Examination<'a> {
         let share = self.per_day.saturating_sub(index_bytes) / 4;
         let sample_bytes = SAMPLE_BYTES.min(share);
         meter.require(index_bytes.saturating_add(share + sample_bytes))?;
-        let catalog = Catalog::new(index_bytes, Id::of(&self.now.to_be_bytes()).short(), &proofs.damaged_blobs);
+        // Another sample might pass the damage by, and end its alert.
+        let seed = if proofs.has_damage() { proofs.seed } else { Id::of(&self.now.to_be_bytes()).short() };
+        let catalog = Catalog::new(index_bytes, seed, &proofs.damaged_blobs);
         let mut repository = Repository::open(meter, self.key, &files, catalog)?;
         verify_again(&mut repository, &proofs.damaged_blobs, sample_bytes)?;
 
@@ -98,7 +100,7 @@ impl<'a> Examination<'a> {
                 proofs.sampled.insert(search.subject.item.clone(), self.now);
             }
         }
-        (proofs.damage, proofs.damaged_blobs) = (Some(damage), repository.damaged_blobs);
+        (proofs.damage, proofs.damaged_blobs, proofs.seed) = (Some(damage), repository.damaged_blobs, seed);
         Ok(())
     }
 

@@ -53,7 +53,10 @@ impl Original<'_> {
 
     /// `was_there` is false in a folder that may have been moved here since.
     fn list(self, folder: &Path, stored: &[u64], depth: u32, was_there: bool, lacking: &mut Lacking) -> Option<()> {
-        for entry in fs::read_dir(folder).ok()? {
+        let mut entries = fs::read_dir(folder).ok()?.peekable();
+        // A sandbox shows an empty folder in place of the real one.
+        lacking.is_uncertain |= entries.peek().is_none() && !stored.is_empty();
+        for entry in entries {
             let entry = entry.ok()?;
             let kind = match entry.file_type().ok()? {
                 kind if kind.is_dir() => Kind::Dir,

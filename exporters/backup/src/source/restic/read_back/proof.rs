@@ -39,6 +39,8 @@ pub(in super::super) struct Proofs {
     pub(super) damage: Option<Vec<String>>,
     /// They are read again each time: the next sample would miss them.
     pub(super) damaged_blobs: BTreeSet<Id>,
+    /// What chose the folders and chunks of the last sample.
+    pub(super) seed: u64,
     /// The day in UTC, counted from 1970, and what was read on it.
     pub(super) day: i64,
     pub(super) bytes: u64,

@@ -196,15 +196,15 @@ impl<'a> Walk<'a> {
         // The last record of a file may double its size in a dataset.
         let explained = self.bytes.saturating_mul(2).saturating_add(self.entries * ENTRY_OVERHEAD + DATASET_OVERHEAD);
         let is_too_small = size.is_some_and(|size| size > explained);
-        if left_out > self.bytes.saturating_mul(10) {
+        // A sandbox may show this process the same empty mount point that restic has stored.
+        let is_mount_point = self.bytes == 0 && !has_files && (is_too_small || (size.is_some() && self.entries == 0));
+        if left_out > self.bytes.saturating_mul(10) || is_mount_point {
             Presence::Missing
         } else if left_out > 0 || largest_changed > self.largest || (self.bytes == 0 && has_files) {
             // A busy database changes after each backup. If it was left out, it is larger than any file that was not.
             Presence::Part
         } else if !is_uncertain {
             Presence::Whole
-        } else if self.bytes == 0 && is_too_small {
-            Presence::Missing
         } else if self.bytes == 0 || is_too_small {
             Presence::Part
         } else {

@@ -198,6 +198,15 @@ fn without_the_original_a_marker_or_a_small_share_of_a_dataset_is_no_copy() {
 }
 
 #[test]
+fn an_empty_folder_in_place_of_a_dataset_proves_nothing() {
+    let mut house = House { size: Some(20 << 20), ..House::new(&["srv/a/cat", "srv/b/.keep"]) };
+    for folder in ["srv/a", "srv/b"] {
+        std::fs::create_dir_all(house.folder.path().join(folder)).unwrap();
+    }
+    assert_eq!(found(&house.read(0)), [Part, Missing]);
+}
+
+#[test]
 fn a_tree_that_is_endless_or_malformed_gives_a_state() {
     let mut house = House::new(&BOTH);
     let folder = |nodes: &[(&str, Id)]| {
