@@ -14,7 +14,7 @@ rows:
         title: Problems
         about: >-
           Overdue: no good backup at its deadline; paused schedules do not count. Incomplete or failed: the newest backup left something
-          out, or has nothing to restore. No backup: claims and datasets without a copy on other disks.
+          out, has nothing to restore, is damaged or failed a test. No backup: claims and datasets without a copy on other disks.
         steps: [green, orange 1]
         ask:
           - expr: count(@overdue(@)) or 0 * count(backup_deadline_timestamp_seconds{@})
@@ -25,6 +25,7 @@ rows:
           - expr: >-
               count(group by (instance, target, item) (
                 backup_last_result{@,result=~"partial|failed"} == 1 or backup_part_state{@,state=~"missing|empty"} == 1 or @almost_empty(@)
+                or backup_verify_failed_timestamp_seconds{@} or backup_damaged{@} == 1 or backup_unreadable_snapshots{@} > 0
               ))
               or 0 * count(backup_last_success_timestamp_seconds{@})
             legend: Incomplete or failed
@@ -51,7 +52,7 @@ rows:
             as: State
             words:
               {0: ok green, 1: by hand blue, 2: paused blue, 3: shrunk orange, 4: none yet orange, 5: incomplete orange, 6: lacks part orange,
-               7: FAILED red, 8: EMPTY red, 9: OVERDUE red}
+               7: FAILED red, 8: EMPTY red, 9: test failed red, 10: OVERDUE red, 11: DAMAGED red}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
           - {of: B, as: Due in, unit: s}
@@ -60,6 +61,24 @@ rows:
           - {of: E, as: Size, unit: bytes}
           - {of: F, as: Usually, unit: bytes}
           - {of: G, as: Copies}
+          - {of: instance, as: Watched by}
+      - kind: table
+        title: Last read back
+        about: >-
+          When stored data was last read and was intact: a sample that the exporter read from restic, or a verification that a job
+          reported. Until then nobody knows whether a backup can be restored.
+        size: [24, 6]
+        by: [instance, target, item]
+        known: "backup_last_success_timestamp_seconds{@}"
+        ask:
+          - expr: >-
+              max by (instance, target, item) (
+                clamp_min(time() - (backup_read_back_timestamp_seconds{@} > 0), 0) or backup_read_back_timestamp_seconds{@} - 1
+              )
+        columns:
+          - {of: A, as: Time since, unit: s, words: {"-1": never text}}
+          - {of: target, as: Backup, fits: 12}
+          - {of: item, as: Of, fits: 12}
           - {of: instance, as: Watched by}
       - kind: table
         title: Missing parts

@@ -126,7 +126,9 @@ terms:
     and ignoring (result) backup_last_result{result=~"ok|warning"} == 1
   backup_state: >-
     max by (instance, target, item) (
-      9 + 0 * @overdue(%1)
+      11 + 0 * backup_last_success_timestamp_seconds{%1} and on (instance, target) (backup_damaged == 1 or backup_unreadable_snapshots > 0)
+      or 10 + 0 * @overdue(%1)
+      or 9 + 0 * backup_verify_failed_timestamp_seconds{%1}
       or 8 + 0 * @almost_empty(%1)
       or 7 * (backup_last_result{%1,result="failed"} == 1)
       or 6 * (backup_part_state{%1,state=~"missing|empty"} == 1)

@@ -151,7 +151,7 @@ rows:
             as: State
             words:
               {0: ok green, 1: by hand blue, 2: paused blue, 3: shrunk orange, 4: none yet orange, 5: incomplete orange, 6: lacks part orange,
-               7: FAILED red, 8: EMPTY red, 9: OVERDUE red}
+               7: FAILED red, 8: EMPTY red, 9: test failed red, 10: OVERDUE red, 11: DAMAGED red}
           - {of: target, as: Backup, fits: 12}
           - {of: item, as: Of, fits: 12}
           - {of: B, as: Due in, unit: s}

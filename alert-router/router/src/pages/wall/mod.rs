@@ -6,6 +6,7 @@
 mod judge;
 mod numbers;
 pub mod prometheus;
+mod read_back;
 mod reasons;
 mod tile;
 pub mod tiles;
@@ -23,6 +24,7 @@ use super::status;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
 use prometheus::{Numbers, Prometheus};
+use read_back::ReadBack;
 use view::View;
 
 const STYLE: &str = include_str!("wall.css");
@@ -48,11 +50,11 @@ pub fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, prometheus: &Arc<Opti
     Route::get("/wall", move |request| {
         let (shared, secrets, prometheus) = (shared.clone(), secrets.clone(), prometheus.clone());
         async move {
-            let numbers = match &*prometheus {
-                Some(prometheus) => prometheus.numbers().await,
-                None => Numbers::default(),
+            let (numbers, read_back) = match &*prometheus {
+                Some(prometheus) => prometheus.everything().await,
+                None => (Numbers::default(), ReadBack::default()),
             };
-            let part = secrets.scrub(&view::render(look(&shared, numbers)));
+            let part = secrets.scrub(&view::render_with(look(&shared, numbers), read_back));
             answer(if request.head.query("part").is_some() { part } else { Page { part: &part }.to_string() })
         }
     })

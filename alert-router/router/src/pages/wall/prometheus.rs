@@ -6,7 +6,8 @@ use gjallarhorn_client::{Error, Settings};
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
-use super::tiles::{Tile, queries, tiles};
+use super::read_back::ReadBack;
+use super::tiles::{Tile, queries, read_back, tiles};
 use crate::api::{self, Api};
 use crate::config::{Access, Config};
 use crate::secrets::Credentials;
@@ -35,7 +36,7 @@ pub struct Numbers {
 #[derive(Debug)]
 pub struct Prometheus {
     api: Api,
-    last: Mutex<Option<(Instant, Numbers)>>,
+    last: Mutex<Option<(Instant, (Numbers, ReadBack))>>,
 }
 
 impl Prometheus {
@@ -68,6 +69,11 @@ impl Prometheus {
 
     /// The numbers, at most [`FRESH`] old. Several viewers share one answer, and a failure, too.
     pub async fn numbers(&self) -> Numbers {
+        self.everything().await.0
+    }
+
+    /// The same, and when the backups were read back.
+    pub(super) async fn everything(&self) -> (Numbers, ReadBack) {
         let mut last = self.last.lock().await;
         if let Some((at, numbers)) = &*last
             && at.elapsed() < FRESH
@@ -75,24 +81,21 @@ impl Prometheus {
             return numbers.clone();
         }
         let answer = timeout(DEADLINE, self.ask()).await.unwrap_or_else(|_| Err("timeout".into()));
-        let numbers = match answer {
-            Ok(numbers) => numbers,
-            Err(reason) => Numbers {
-                tiles: last.iter().flat_map(|(_, numbers)| &numbers.tiles).map(Tile::unknown).collect(),
-                problem: Some(format!("Prometheus cannot be reached ({reason}).")),
-            },
-        };
+        let numbers = answer.unwrap_or_else(|reason| {
+            let tiles = last.iter().flat_map(|(_, (numbers, _))| &numbers.tiles).map(Tile::unknown).collect();
+            (Numbers { tiles, problem: Some(format!("Prometheus cannot be reached ({reason}).")) }, ReadBack::default())
+        });
         *last = Some((Instant::now(), numbers.clone()));
         numbers
     }
 
-    async fn ask(&self) -> Result<Numbers, String> {
+    async fn ask(&self) -> Result<(Numbers, ReadBack), String> {
         let mut responses = Vec::new();
         for query in queries() {
             responses.push(api::prometheus::query(&self.api, &query).await?);
         }
         let (tiles, has_rules) = tiles(&responses);
         let problem = (!has_rules).then(|| NO_RULES.to_owned());
-        Ok(Numbers { tiles, problem })
+        Ok((Numbers { tiles, problem }, read_back(&responses)))
     }
 }

@@ -12,8 +12,8 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 
 use super::prometheus::Prometheus;
-use super::tiles::{Series, State, Tile, queries, tiles};
-use super::view::{View, render};
+use super::tiles::{Series, State, Tile, queries, read_back, tiles};
+use super::view::{View, render, render_with};
 use super::{POLICY, Page};
 use crate::time::formatted;
 
@@ -105,10 +105,10 @@ fn with_counts(name: &str, counts: &[(&str, &str)], alerts: &[Value]) -> Option<
     for (part, value) in counts {
         let metric = serde_json::from_value(json!({"instance": "odin:19134", "target": "photos"})).unwrap();
         let at = queries().iter().position(|query| query.contains(part)).unwrap();
-        responses[at].push(Series { metric, value: (0.0, (*value).to_owned()) });
+        responses[at].push(Series { metric, value: (9000.0, (*value).to_owned()) });
     }
     let tile = tiles(&responses).0.into_iter().find(|tile| tile.name == name)?;
-    Some((tile.state, render(view(Vec::new(), vec![tile])).replace('\u{a0}', " ")))
+    Some((tile.state, render_with(view(Vec::new(), vec![tile]), read_back(&responses)).replace('\u{a0}', " ")))
 }
 
 #[test]
@@ -138,6 +138,15 @@ fn a_backup_that_is_in_time_is_not_green_if_something_is_missing_in_it() {
         let (state, page) = with_counts("photos", &[(part, "2")], &[]).unwrap();
         assert!(state == State::Warning && page.contains(words), "{page}");
     }
+}
+
+#[test]
+fn a_backup_says_when_it_was_read_back() {
+    for (time, words) in [("1800", "read back 2 h ago"), ("0", "never read back")] {
+        let (state, page) = with_counts("photos", &[("backup_read_back", time)], &[]).unwrap();
+        assert!(state == State::Ok && page.contains(words), "{page}");
+    }
+    assert!(!with_counts("photos", &[], &[]).unwrap().1.contains("read back"));
 }
 
 /// The tiles with series of the alert rules that remember a fault, which was last seen so many minutes ago.

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use super::judge::{self, judge};
 use super::numbers::{QUERIES, Query};
+use super::read_back::{self, ReadBack};
 use super::tile::Places;
 pub use super::tile::{Alert, Fact, Kind, State, Tile};
 pub use crate::api::prometheus::Series;
@@ -14,7 +15,12 @@ pub use crate::api::prometheus::Series;
 /// All queries, the alerts last.
 #[must_use]
 pub fn queries() -> Vec<String> {
-    QUERIES.iter().map(Query::text).chain([judge::QUERY.to_owned()]).collect()
+    QUERIES.iter().map(Query::text).chain([read_back::QUERY, judge::QUERY].map(str::to_owned)).collect()
+}
+
+/// When the backups were read back, from the responses to [`queries`].
+pub(super) fn read_back(responses: &[Vec<Series>]) -> ReadBack {
+    responses.get(QUERIES.len()).map(|response| ReadBack::of(response)).unwrap_or_default()
 }
 
 /// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether alerts can fire: the Watchdog has passed
@@ -25,7 +31,7 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
     for (query, series) in QUERIES.iter().zip(responses) {
         series.iter().for_each(|one| add(&mut tiles, query, one));
     }
-    let alerts = responses.get(QUERIES.len()).map_or(&[][..], Vec::as_slice);
+    let alerts = responses.get(QUERIES.len() + 1).map_or(&[][..], Vec::as_slice);
     // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our rules.
     let has = |alert: &Series, label: &str, value: &str| alert.metric.get(label).is_some_and(|found| found == value);
     let watchdog =

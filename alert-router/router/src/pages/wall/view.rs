@@ -3,6 +3,7 @@
 use askama::Template;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
+use super::read_back::ReadBack;
 use super::reasons::{self, Reason};
 use super::tiles::{Fact, Kind, State, Tile};
 use crate::pages::problems::{Problem, facts_about, page_path, problems, without_mark};
@@ -37,6 +38,7 @@ pub struct View {
 #[template(path = "pages/wall/view.html")]
 struct Part {
     view: View,
+    read_back: ReadBack,
     problems: Vec<Problem>,
     /// Why each tile has its colour.
     reasons: Vec<Vec<Reason>>,
@@ -46,7 +48,11 @@ struct Part {
 
 /// Renders the page: the newest critical alert comes first.
 #[must_use]
-pub fn render(mut view: View) -> String {
+pub fn render(view: View) -> String {
+    render_with(view, ReadBack::default())
+}
+
+pub(super) fn render_with(mut view: View, read_back: ReadBack) -> String {
     let groups = std::mem::take(&mut view.alerts);
     let has_problems = groups.iter().any(|group| group.severity > Severity::Info);
     // The router's own line says more about such an alert.
@@ -54,7 +60,7 @@ pub fn render(mut view: View) -> String {
     let reasons = view.tiles.iter().take(SHOWN).map(|tile| reasons::of(tile, &groups)).collect();
     let problems = problems(groups);
     let (state, title) = title(&view, &problems);
-    Part { view, problems, reasons, state, title }.to_string()
+    Part { view, read_back, problems, reasons, state, title }.to_string()
 }
 
 impl State {
@@ -116,7 +122,7 @@ fn place_and_text(alert: &FiringGroup) -> (Option<String>, String) {
 }
 
 /// The facts on a tile.
-fn words(tile: &Tile) -> Vec<String> {
+fn words(tile: &Tile, read_back: &ReadBack) -> Vec<String> {
     if tile.is_down() {
         return vec!["no answer".into()];
     }
@@ -129,7 +135,10 @@ fn words(tile: &Tile) -> Vec<String> {
     if tile.facts.values().all(|value| value.is_nan()) {
         return vec!["unknown".into()];
     }
-    let words = tile.facts.iter().filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value)).collect::<Vec<_>>();
+    let words = tile.facts.iter().filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value));
+    let ago =
+        |age: f64| if age.is_finite() { format!("read back {} ago", seconds(age)) } else { "never read back".into() };
+    let words: Vec<_> = words.chain(read_back.age(tile).map(ago)).collect();
     if words.is_empty() { vec![if tile.kind == Kind::Pool { "online" } else { "up" }.into()] } else { words }
 }
 
