@@ -207,7 +207,7 @@ needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' o
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out.
 step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
-  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
+  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
   GJALLARHORN_PEERS=newest
 step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
@@ -218,6 +218,7 @@ step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
 step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOUBLINGS=8
+step 'coverage beside restic restore, 100 set-ups' tests 'test(/^restore::.*a_hundred_set_ups/)'
 step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/)'
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
 needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure)::/)'

@@ -169,7 +169,7 @@ fn dumps_are_listed_but_not_downloaded() {
     }
 }
 
-/// The access key needs `s3:ListBucket` and `s3:GetObject`, and nothing below `data` and `index`.
+/// Without reading back, the access key needs `s3:ListBucket` and `s3:GetObject`, and nothing below `data` and `index`.
 #[test]
 #[ignore = "needs rclone"]
 fn a_repository_is_read_with_lists_and_gets_only() {

@@ -11,9 +11,38 @@ use super::*;
 
 impl Repository {
     /// Writes a file that has nothing in common with one of another name.
-    fn write(&self, name: &str, bytes: usize) {
+    pub(super) fn write(&self, name: &str, bytes: usize) {
         fs::create_dir_all(self.path(name).parent().unwrap()).unwrap();
         fs::write(self.path(name), noise(name, bytes)).unwrap();
+    }
+
+    /// Restic opens it at once. With a key of its own, each command takes half a second.
+    pub(super) fn with_cheap_key(version: &str) -> Repository {
+        let repository = Repository(tempfile::tempdir().unwrap());
+        repository.restic(NEW, &["init", "--repository-version", version]);
+        repository.replace_keys(1);
+        repository
+    }
+
+    /// Leaves one key, for which scrypt takes 2 to the power of `log_n` KiB.
+    fn replace_keys(&self, log_n: u8) {
+        use aes::cipher::{BlockCipherEncrypt as _, KeyInit as _, KeyIvInit as _, StreamCipher as _};
+
+        let mut data = self.restic(NEW, &["cat", "masterkey"]).into_bytes();
+        let (mut derived, salt, vector) = ([0; 64], [1; 64], [2; 16]);
+        scrypt::scrypt(PASSWORD.as_bytes(), &salt, &scrypt::Params::new(log_n, 8, 1).unwrap(), &mut derived).unwrap();
+        ctr::Ctr128BE::<aes::Aes256>::new_from_slices(&derived[..32], &vector).unwrap().apply_keystream(&mut data);
+        let mut mask = vector.into();
+        aes::Aes128::new_from_slice(&derived[32..48]).unwrap().encrypt_block(&mut mask);
+        let code =
+            poly1305::Poly1305::new_from_slice(&[&derived[48..], &mask[..]].concat()).unwrap().compute_unpadded(&data);
+        let [salt, data] =
+            [salt.to_vec(), [&vector[..], &data, &code].concat()].map(|bytes| BASE64_STANDARD.encode(bytes));
+        let key = format!(r#"{{"kdf":"scrypt","N":{},"r":8,"p":1,"salt":"{salt}","data":"{data}"}}"#, 1 << log_n);
+        fs::remove_dir_all(self.path("r/keys")).unwrap();
+        fs::create_dir(self.path("r/keys")).unwrap();
+        let name = gjallarhorn_role_backup::parse::restic::Id::of(key.as_bytes()).to_string();
+        fs::write(self.path("r/keys").join(name), key).unwrap();
     }
 
     fn pipe(&self, arguments: &[&str], content: &[u8]) {
@@ -28,7 +57,7 @@ impl Repository {
     }
 }
 
-fn noise(seed: &str, bytes: usize) -> Vec<u8> {
+pub(super) fn noise(seed: &str, bytes: usize) -> Vec<u8> {
     (0..).flat_map(|number| Sha256::digest(format!("{seed}{number}"))).take(bytes).collect()
 }
 
@@ -40,7 +69,7 @@ fn status(item: &Item) -> Status {
 #[test]
 #[ignore = "needs restic"]
 fn a_dump_of_0_bytes_and_the_gzip_of_nothing_are_no_good_backups() {
-    let repository = Repository::new("2");
+    let repository = Repository::with_cheap_key("2");
     for bytes in [589_000, 589_000, 0] {
         repository.write("dumps/db.sql", bytes);
         repository.restic(NEW, &["backup", "--host", "odin", "dumps"]);
@@ -61,7 +90,7 @@ fn a_dump_of_0_bytes_and_the_gzip_of_nothing_are_no_good_backups() {
 #[test]
 #[ignore = "needs restic"]
 fn a_job_for_the_folder_above_replaces_another_only_if_it_has_its_files() {
-    let repository = Repository::new("2");
+    let repository = Repository::with_cheap_key("2");
     fs::write(repository.path("excluded"), "photos\n").unwrap();
     let jobs: [(&str, &str, &[&str]); 5] = [
         ("all", NEW, &[]),
@@ -103,7 +132,7 @@ fn a_job_that_stays_on_its_file_system_replaces_none_for_another() {
 #[test]
 #[ignore = "needs restic"]
 fn two_dumps_are_told_apart_by_their_tags() {
-    let repository = Repository::new("2");
+    let repository = Repository::with_cheap_key("2");
     for name in ["stdin", "dump"] {
         repository.pipe(&["--stdin-filename", name, "--tag", "wiki"], b"pages");
         repository.pipe(&["--stdin-filename", name, "--tag", "shop"], b"goods");
@@ -142,23 +171,8 @@ fn a_repository_without_a_password_is_read() {
 #[test]
 #[ignore = "needs restic"]
 fn a_key_that_asks_for_64_mib_is_opened() {
-    use aes::cipher::{BlockCipherEncrypt as _, KeyInit as _, KeyIvInit as _, StreamCipher as _};
-
     let repository = Repository::new("2");
-    let mut data = repository.restic(NEW, &["cat", "masterkey"]).into_bytes();
-    let (mut derived, salt, vector) = ([0; 64], [1; 64], [2; 16]);
-    scrypt::scrypt(PASSWORD.as_bytes(), &salt, &scrypt::Params::new(16, 8, 1).unwrap(), &mut derived).unwrap();
-    ctr::Ctr128BE::<aes::Aes256>::new_from_slices(&derived[..32], &vector).unwrap().apply_keystream(&mut data);
-    let mut mask = vector.into();
-    aes::Aes128::new_from_slice(&derived[32..48]).unwrap().encrypt_block(&mut mask);
-    let code =
-        poly1305::Poly1305::new_from_slice(&[&derived[48..], &mask[..]].concat()).unwrap().compute_unpadded(&data);
-    let [salt, data] = [salt.to_vec(), [&vector[..], &data, &code].concat()].map(|bytes| BASE64_STANDARD.encode(bytes));
-    let key = format!(r#"{{"kdf":"scrypt","N":65536,"r":8,"p":1,"salt":"{salt}","data":"{data}"}}"#);
-    fs::remove_dir_all(repository.path("r/keys")).unwrap();
-    fs::create_dir(repository.path("r/keys")).unwrap();
-    let name = gjallarhorn_role_backup::parse::restic::Id::of(key.as_bytes()).to_string();
-    fs::write(repository.path("r/keys").join(name), key).unwrap();
+    repository.replace_keys(16);
     repository.restic(NEW, &["backup", "a"]);
     assert_eq!(repository.items().values().map(|item| item.backups[0].size).collect::<Vec<_>>(), [Some(5)]);
 }

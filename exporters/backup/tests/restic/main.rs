@@ -25,6 +25,7 @@ use tempfile::TempDir;
 
 mod excludes;
 mod jobs;
+mod restore;
 
 const PASSWORD: &str = "first";
 const SECOND_PASSWORD: &str = "second";

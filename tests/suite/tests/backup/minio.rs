@@ -6,13 +6,14 @@ use gjallarhorn_suite::runbook;
 
 use super::*;
 
-/// What `docs/backup/restic.md` says, for the repository `odin` in the bucket `backups`.
-const READ_RESTIC: &str = r#"{"Version": "2012-10-17", "Statement": [
-  {"Effect": "Allow", "Action": "s3:ListBucket", "Resource": "arn:aws:s3:::backups"},
-  {"Effect": "Allow", "Action": "s3:GetObject", "Resource": ["arn:aws:s3:::backups/odin/config",
-    "arn:aws:s3:::backups/odin/keys/*", "arn:aws:s3:::backups/odin/snapshots/*", "arn:aws:s3:::backups/odin/locks/*"]}]}"#;
+/// The policy in `docs/backup/restic.md`, for the repository `odin` in the bucket `backups`.
+fn read_restic() -> Result<String> {
+    let page = fs::read_to_string(checkout().join("docs/backup/restic.md"))?;
+    let policy = page.split_once("```json\n").and_then(|(_, rest)| rest.split("```").next());
+    Ok(policy.context("the page has a policy")?.to_owned())
+}
 
-/// That of both users.
+/// That of all users.
 const SECRET: &str = "planted-secret-8391";
 
 /// A bucket with dumps, one with a restic repository, and a user who may read only what the exporter needs of them.
@@ -40,10 +41,17 @@ fn allow_as_documented(minio: &Minio) -> Result<()> {
     let policy = policy.split("```").next().unwrap_or_default();
     let commands = runbook::section(&page, "## Permissions").context("and commands")?.join("\n");
     let commands = commands.replace("SECRET", SECRET);
+    let restic = read_restic()?;
+    let folders = ["keys", "snapshots", "locks"].map(|folder| format!("\"arn:aws:s3:::backups/odin/{folder}/*\""));
+    let without_data = restic.replace("\"arn:aws:s3:::backups/odin/*\"", &format!("[{}]", folders.join(",")));
     minio.shell(&format!(
         "cat >list-dumps.json <<'END'\n{policy}END\n{commands}
-         cat >read-restic.json <<'END'\n{READ_RESTIC}\nEND
+         cat >read-restic.json <<'END'\n{restic}\nEND
          mc admin policy create minio read-restic read-restic.json
+         cat >no-data.json <<'END'\n{without_data}\nEND
+         mc admin policy create minio no-data no-data.json
+         mc admin user add minio no-data {SECRET}
+         mc admin policy attach minio no-data --user no-data
          mc admin user add minio lister {SECRET}
          mc admin policy attach minio list-dumps --user lister
          mc admin policy attach minio read-restic --user gjallarhorn"
@@ -87,10 +95,20 @@ fn a_repository_and_dumps_are_read_by_a_user_who_may_only_list_and_get() -> Resu
     let others: Vec<&Request> = requests
         .iter()
         .filter(|request| {
-            request.status_code != 200 || !["s3.ListObjectsV2", "s3.GetObject"].contains(&request.api.as_str())
+            ![200, 206].contains(&request.status_code)
+                || !["s3.ListObjectsV2", "s3.GetObject"].contains(&request.api.as_str())
         })
         .collect();
     assert!(others.is_empty() && requests.len() > 4, "{others:?} of {requests:?}");
+
+    assert!(page.need("backup_read_back_timestamp_seconds", &["photos"])? > 0.0);
+    let reads_packs = |requests: &[Request]| requests.iter().any(|request| request.path.contains("/data/"));
+    assert!(reads_packs(&requests) && !reads_packs(&read_as("gjallarhorn", &minio, &photos)?.1));
+
+    // With the rights that were enough for 0.2.0, the backups are still watched.
+    let (page, _) = read_as("no-data", &minio, &photos)?;
+    assert_eq!(page.need("backup_read_back_state", &["photos", "denied"])?, 1.0);
+    assert_eq!((page.need("backup_last_files", &["photos"])?, page.value("backup_damaged", &[])), (1.0, None));
 
     let restore = documented(RESTORE, "## Dumps in a bucket")?.replace("FILE", "shop.dump").replace("/tmp/", "");
     minio.shell(&format!("{restore}\ncmp shop.dump restored-shop.dump"))?;

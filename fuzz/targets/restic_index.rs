@@ -1,0 +1,11 @@
+//! The decrypted content of an index file of restic: JSON, or what claims to be compressed JSON.
+
+#![no_main]
+
+use gjallarhorn_role_backup::parse::restic::index;
+
+libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
+    let mut blobs = 0;
+    let _ = index::read(bytes, &mut |_, _| blobs += 1);
+    assert!(bytes.first() == Some(&2) || blobs * 64 <= bytes.len(), "each blob is handed over once");
+});
