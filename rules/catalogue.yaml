@@ -2068,10 +2068,11 @@ alerts:
     - severity: warning
       wait: 120
       observed: |-
-        label_join(((sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"})) * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}))
+        label_join(((sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors)) * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}))
         * on(job,instance,pool,vdev) group_left(state) (topk by(job,instance,pool,vdev) (1,zfs_vdev_state{state="degraded"} == 1) or on(job,instance,pool,vdev) max by(job,instance,pool,vdev) (zfs_vdev_state{state="online"} == 1))
         > 0
-        or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
+        unless on(job,instance,pool,vdev) zfs_disk_earlier_errors{was="faulted"}
+        or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors))
         * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDeviceErrors"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDeviceErrors"} and <<fired>>)))
         * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
         or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(job,instance,pool) zfs_vdev_errors_total
@@ -2177,7 +2178,8 @@ alerts:
       observed: |-
         label_join(zfs_pool_state{state="degraded"} == 1
         unless on(job,instance,pool) (min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-        or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolDegraded"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolDegraded"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or (zfs_pool_state{state="degraded"} == 0) + 1 and on(job,instance,pool) zfs_pool_failed_disks
+        or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning|offline"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolDegraded"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolDegraded"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(job,instance,pool) (zfs_pool_state{state="degraded"} == 0
         unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
   ZfsPoolFillingUp:
@@ -2340,12 +2342,12 @@ alerts:
     - severity: critical
       wait: 0
       observed: |-
-        label_join(max by(job,instance,pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}) == 1
+        label_join(max by(job,instance,pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} == 1 and on(job,instance,pool) (zfs_vdev_damaged unless on(job,instance,pool) zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m]) == 1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m == 1))
         or
         (max by(job,instance,pool) (zfs_pool_state{state="transitioning"}) == 1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
         or
         max by(job,instance,pool) (min_over_time(zfs_pool_state{state="transitioning"}[<<opening_minutes>>m]) == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset <<opening_minutes>>m == 1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-        or on(job,instance,pool) (zfs_pool_state{state="transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolUnavailable"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolUnavailable"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or on(job,instance,pool) (zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolUnavailable"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolUnavailable"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(job,instance,pool) (zfs_pool_state
         unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
   ZfsQuotaNearlyFull:

@@ -182,7 +182,7 @@ groups:
     annotations:
       action: |-
         Check that there is a good backup. Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-        connect a new disk and run `{{(first .).Labels.replace}}`. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
       condition: smart_disk_failing == 1{{range printf `gjallarhorn:no_data{alertname="SmartDiskFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
       description: |-
         Disks that report this often stop within days or weeks.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
@@ -202,7 +202,7 @@ groups:
     annotations:
       action: |-
         Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the count grows again, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-        connect a new disk and run `{{(first .).Labels.replace}}`. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
       condition: smart_disk_errors_new{kind!="cable"} > 0{{range printf `gjallarhorn:no_data{alertname="SmartErrorsGrowing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
       description: |-
         The disk has counted more errors of its own within three days
@@ -238,7 +238,7 @@ groups:
     annotations:
       action: |-
         Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-        connect a new disk and run `{{(first .).Labels.replace}}`. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
+        connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
       condition: 100 * smart_disk_wear_ratio >= 90{{range printf `gjallarhorn:no_data{alertname="SmartDiskWorn",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
       description: |-
         This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}

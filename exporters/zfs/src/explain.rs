@@ -175,7 +175,10 @@ fn reported(report: &Report, now: Timestamp, out: &mut String) {
         let _ = writeln!(out, "  damaged     {} ({state})", vdev.name);
     }
     for vdev in pool.vdevs().filter(|vdev| vdev.incomplete && vdev.serves() == Some(true)) {
-        let _ = writeln!(out, "  incomplete  {} (protects nothing until it is resilvered)", vdev.name);
+        let has_failed =
+            report.disks.iter().zip(&report.advice).any(|(disk, advice)| disk.vdev == vdev.name && advice.has_failed);
+        let cure = if has_failed { "replaced" } else { "resilvered" };
+        let _ = writeln!(out, "  incomplete  {} (protects nothing until it is {cure})", vdev.name);
     }
     pool.vdevs().filter(|vdev| vdev.is_leaf()).for_each(|vdev| errors(vdev, out));
     scan(pool, out);

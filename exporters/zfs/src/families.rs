@@ -12,7 +12,6 @@ use gjallarhorn_zfs::parse::activity::PassState;
 use gjallarhorn_zfs::parse::model::{
     Aux, Class, Condition, PoolState, ScanFunction, ScanResult, SpareState, VdevState,
 };
-use gjallarhorn_zfs::parse::repair::Step;
 
 /// The kinds of errors that a device counts.
 pub const ERROR_TYPES: &[&str] = &["read", "write", "checksum", "dio_verify", "initialize", "trim"];
@@ -27,6 +26,25 @@ label_values! {
         Locked = "locked",
         /// It is not mounted, and needs no key for that.
         Unmounted = "unmounted",
+    }
+}
+
+label_values! {
+    /// The next step for a disk.
+    #[non_exhaustive]
+    pub enum Next {
+        /// Check its cable: too few disks are left to fill a new one.
+        Reconnect = "reconnect",
+        /// Replace it.
+        Replace = "replace",
+        /// Bring it online.
+        Online = "online",
+        /// Wait for the resilver.
+        Wait = "wait",
+        /// Replace it, although a spare has its data.
+        Spared = "spared",
+        /// Tell ZFS its new name.
+        Import = "import",
     }
 }
 
@@ -89,7 +107,7 @@ families! {
     pub POOL_REDUNDANCY_DESIGNED = gauge "zfs_pool_redundancy_designed" None [pool];
     /// Number of data and log devices that do not work.
     pub POOL_DAMAGED_LEAVES = gauge "zfs_pool_damaged_leaves" None [pool];
-    /// Number of hot spares by state.
+    /// Number of hot spares by state. One that is not connected, or failed while in use, is not `avail`.
     pub POOL_SPARES = gauge "zfs_pool_spares" None [pool, state: SpareState::WORDS];
 
     /// 1 while the scan is running or paused.
@@ -212,7 +230,16 @@ families! {
     pub DISK_SIZE_BYTES = gauge "zfs_disk_size_bytes" Bytes [pool, vdev];
     /// The order in which the disks of a pool need attention, from 1; the weakest vdev comes first. `step` says what to do.
     pub DISK_REPAIR_ORDER = gauge "zfs_disk_repair_order" None
-        [pool, vdev, step: Step::WORDS, state: VdevState::WORDS];
+        [pool, vdev, step: Next::WORDS, state: VdevState::WORDS];
+    /// That step in sentences, with its commands.
+    pub DISK_NEXT_STEP = gauge "zfs_disk_next_step_info" None [pool, vdev, action];
+    /// How the disk of a partition or mapped device is replaced in all its pools; no sample if one command does it.
+    pub DISK_REPLACEMENT = gauge "zfs_disk_replacement_info" None [pool, vdev, steps];
+    /// Errors that ZFS forgot at an import or when the disk was pulled, and whether the disk was faulted then. No sample once it is
+    /// replaced or cleared, or has passed a scrub.
+    pub DISK_EARLIER_ERRORS = gauge "zfs_disk_earlier_errors" None [pool, vdev, was: &["online", "faulted"]];
+    /// Disks of the pool that ZFS has faulted, also before the import or in another pool; no sample if there are none (remembered).
+    pub POOL_FAILED_DISKS = gauge "zfs_pool_failed_disks" None [pool];
 
     /// Bytes that a disk has read, written or trimmed since the import. `trim` only for a disk that supports it.
     pub VDEV_IO_BYTES = counter "zfs_vdev_io_bytes_total" Bytes [pool, vdev, op: &["read", "write", "trim"]];

@@ -1,6 +1,6 @@
 //! The history of the pools, which is kept over a restart because the kernel does not have it: which pools should be present,
-//! the last complete scrub (ZFS overwrites it with the next resilver or canceled scrub), and which disks still have to be
-//! resilvered.
+//! the last complete scrub (ZFS overwrites it with the next resilver or canceled scrub), which disks still have to be
+//! resilvered, and their errors and faults.
 //!
 //! Pure functions; the role stores the history in the state folder.
 
@@ -11,12 +11,15 @@ use serde::{Deserialize, Serialize};
 
 pub use outdated::Outdated;
 use outdated::mark;
+pub(crate) use troubles::Damage;
+use troubles::Trouble;
 
 use crate::identity::Identity;
 
 mod outdated;
 #[cfg(test)]
 mod tests;
+mod troubles;
 mod visits;
 
 /// Version of the state file.
@@ -33,6 +36,9 @@ const KEPT_SECONDS: u64 = 2 * 365 * 86_400;
 #[serde(default)]
 pub struct History {
     pools: BTreeMap<String, PoolHistory>,
+    /// By the guid of the device.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    troubles: BTreeMap<u64, Trouble>,
 }
 
 /// The history of one pool. Times are in seconds since 1970 UTC.
@@ -177,6 +183,7 @@ impl History {
             past.update(report);
             mark(&mut past.outdated, report, present.now);
         }
+        self.note_troubles(name, report, present);
     }
 
     fn identify(&mut self, name: &str, guid: u64, present: Present<'_>) {

@@ -67,7 +67,8 @@ impl Identity {
         let link = vdev.path.as_deref().and_then(|path| path.strip_prefix("/dev/disk/by-id/"));
         let names = || link.into_iter().chain(vdev.devid.as_deref()).map(without_partition);
         let both = names().find_map(|(name, _)| model_and_serial(name));
-        let partition = || names().find_map(|(_, number)| number).or(without_partition(vdev.path.as_deref()?).1);
+        let of_path = |path| without_partition(path).1.or_else(|| partition_of_kernel_name(path));
+        let partition = || names().find_map(|(_, number)| number).or_else(|| of_path(vdev.path.as_deref()?));
         Identity {
             serial: both.and_then(|(_, serial)| serial_number(serial.as_bytes())),
             wwn: names().find_map(|(name, _)| wwn(name.strip_prefix("wwn-0x").or(name.strip_prefix("scsi-3"))?)),
@@ -87,6 +88,25 @@ impl Identity {
         let has_one_serial = self.serial.is_some() && self.serial == other.serial;
         agree(&self.serial, &other.serial) && (has_one_wwn || has_one_serial && agree(&self.slot, &other.slot))
     }
+}
+
+/// The part of a serial number that is on the label. A SAS disk of Seagate appends `0000` and eight letters to its eight.
+pub(crate) fn printed(serial: &str) -> &str {
+    let Some((label, rest)) = serial.split_at_checked(8).filter(|_| serial.len() == 20) else { return serial };
+    let is_plain = serial.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
+    // Other makers fill a short number up with zeros.
+    let is_filled = label.ends_with("000") || rest.starts_with("00000");
+    let has_letter = label.bytes().any(|byte| byte.is_ascii_uppercase());
+    if is_plain && has_letter && rest.starts_with("0000") && !is_filled { label } else { serial }
+}
+
+/// The 3 of `/dev/sda3` and `/dev/nvme0n1p3`.
+fn partition_of_kernel_name(path: &str) -> Option<u32> {
+    let name = path.strip_prefix("/dev/").filter(|name| !name.contains('/'))?;
+    let disk = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let has_letters = ["sd", "hd", "vd", "xvd"].iter().any(|kind| disk.starts_with(kind));
+    let has_p = disk.strip_suffix('p').is_some_and(|disk| disk.ends_with(|letter: char| letter.is_ascii_digit()));
+    name.strip_prefix(disk).filter(|_| has_letters || has_p)?.parse().ok()
 }
 
 /// Splits `NAME-part3`.
@@ -148,7 +168,7 @@ pub struct Udev {
 
 impl Udev {
     /// The properties that are used.
-    const KEYS: [&str; 9] = [
+    const KEYS: [&str; 11] = [
         "ID_BUS",
         "ID_SCSI_SERIAL",
         "ID_SERIAL_SHORT",
@@ -158,6 +178,8 @@ impl Udev {
         "ID_VDEV",
         "ID_FS_TYPE",
         "ID_FS_UUID_SUB",
+        "ID_PART_TABLE_TYPE",
+        "ID_PART_ENTRY_TYPE",
     ];
 
     /// Parses a file of `/run/udev/data`.
@@ -181,13 +203,45 @@ impl Udev {
 
     /// The file with only the properties that are used.
     pub(crate) fn shortened(file: &[u8]) -> Vec<u8> {
-        properties(file).flat_map(|(key, value)| format!("E:{key}={value}\n").into_bytes()).collect()
+        let link = Layout::parse(file).link.map(|link| format!("S:disk/by-id/{link}\n"));
+        properties(file).map(|(key, value)| format!("E:{key}={value}\n")).chain(link).collect::<String>().into_bytes()
     }
+}
+
+/// What udev knows of a block device that matters when its disk is replaced.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Layout {
+    /// Its shortest name in `/dev/disk/by-id` that needs no quotes in a shell.
+    pub(crate) link: Option<String>,
+    /// Its partition table is a GPT.
+    pub(crate) has_gpt: bool,
+    /// It is an EFI system partition or a BIOS boot partition.
+    pub(crate) boots: bool,
+}
+
+impl Layout {
+    /// Parses a file of `/run/udev/data`.
+    #[must_use]
+    pub fn parse(file: &[u8]) -> Layout {
+        const BOOT: [&str; 3] =
+            ["c12a7328-f81f-11d2-ba4b-00a0c93ec93b", "21686148-6449-6e6f-744e-656564454649", "0xef"];
+        let links = lines(file).filter_map(|line| text(line.strip_prefix(b"S:disk/by-id/")?));
+        let is_plain = |link: &String| link.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.:".contains(&byte));
+        Layout {
+            link: links.filter(is_plain).min_by(|a, b| (a.len(), a).cmp(&(b.len(), b))),
+            has_gpt: properties(file).any(|property| property == ("ID_PART_TABLE_TYPE", "gpt")),
+            boots: properties(file).any(|(key, value)| key == "ID_PART_ENTRY_TYPE" && BOOT.contains(&value)),
+        }
+    }
+}
+
+/// The complete lines of a file.
+fn lines(file: &[u8]) -> impl Iterator<Item = &[u8]> {
+    file.split_inclusive(|byte| *byte == b'\n').filter_map(|line| line.strip_suffix(b"\n"))
 }
 
 /// The properties that are used, from complete lines.
 fn properties(file: &[u8]) -> impl Iterator<Item = (&str, &str)> {
-    let lines = file.split_inclusive(|byte| *byte == b'\n').filter_map(|line| line.strip_suffix(b"\n"));
-    let all = lines.filter_map(|line| str::from_utf8(line.strip_prefix(b"E:")?).ok()?.split_once('='));
+    let all = lines(file).filter_map(|line| str::from_utf8(line.strip_prefix(b"E:")?).ok()?.split_once('='));
     all.filter(|(key, _)| Udev::KEYS.contains(key))
 }

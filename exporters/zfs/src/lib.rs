@@ -7,12 +7,13 @@
 //! - [`observe`]: pure functions that make samples. If a value is unknown, there is no sample.
 //! - [`disks`]: which physical disk a device of a pool is, and what to call it.
 //! - [`datasets`]: space, quotas and mounts of the datasets, with a poll of their own.
-//! - [`history`]: what is kept over a reboot: the pools that should be present, and their last complete scrub.
+//! - [`history`]: what is kept over a reboot: the pools that should be present, their last complete scrub, and the faults of disks.
 //! - [`smart`]: the role of that name. It names disks in the same way, and also runs on hosts without ZFS.
 //!
 //! The crate `gjallarhorn-zfs` reads and parses the data. Alerts and their texts are in `rules/`.
 
 mod arc;
+mod clearing;
 pub mod config;
 pub mod datasets;
 pub mod disks;

@@ -15,7 +15,7 @@ use gjallarhorn_zfs::parse::model::{Aux, Condition, Pool, SpareState, Vdev, Vdev
 use gjallarhorn_zfs::parse::redundancy;
 use gjallarhorn_zfs::source::machine::PoolFiles;
 
-use crate::disks::{self, Disk};
+use crate::disks::{self, Advice, Disk};
 use crate::families as f;
 use crate::history::{History, PoolHistory};
 use crate::io::{self, slowdown::Slowdown};
@@ -27,14 +27,15 @@ const SERIES_LIMIT: usize = 50_000;
 /// The samples of the status `report` of the pool `name`, which was read at `now` (seconds since 1970).
 #[must_use]
 pub fn report(name: &str, report: &Pool, conditions: &Conditions, now: u64) -> Snapshot {
-    report_with_disks(name, report, &[], &Slowdown::default(), conditions, now)
+    report_with_disks(name, report, &[], &[], &Slowdown::default(), conditions, now)
 }
 
-/// The same with the samples of its physical `disks` and their `slowdown`.
+/// The same with the samples of its physical `disks`, the `advice` for them and their `slowdown`.
 pub(crate) fn report_with_disks(
     name: &str,
     report: &Pool,
     disks: &[Disk],
+    advice: &[Advice],
     slowdown: &Slowdown,
     conditions: &Conditions,
     now: u64,
@@ -44,7 +45,7 @@ pub(crate) fn report_with_disks(
     condition_samples(name, conditions, &mut out);
     scans::samples(name, report, now, &mut out);
     vdev_samples(name, report, &mut out);
-    disks::samples(disks, &mut out);
+    disks::samples(disks, advice, &mut out);
     io::samples(name, report, &mut out);
     slowdown.samples(name, &mut out);
     out.finish()
@@ -68,13 +69,15 @@ pub struct LiveInput<'a> {
 /// The samples that are made at each scrape, from kernel files and from the history of the pools.
 #[must_use]
 pub fn live(input: &LiveInput<'_>) -> Snapshot {
-    live_with_away(input, std::iter::empty())
+    live_with_away(input, std::iter::empty(), |_| None)
 }
 
 /// The same with the scrubs of the pools that come and go, also while they are `away`: one is imported too briefly for an alert.
+/// `failed` is the number of failed disks in the last report on a pool.
 pub(crate) fn live_with_away<'a>(
     input: &LiveInput<'_>,
     away: impl Iterator<Item = (&'a str, &'a PoolHistory)>,
+    failed: impl Fn(&str) -> Option<usize>,
 ) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     out.push(&f::UP, [], input.version.is_some() && input.pools.is_some());
@@ -91,6 +94,9 @@ pub(crate) fn live_with_away<'a>(
         presence(input, pools, &mut out);
         for files in pools {
             pool(files, input.history.pool(&files.name), &mut out);
+            // After a boot this must be on the first page, where the state alone would show health.
+            let failed = failed(&files.name).unwrap_or_else(|| input.history.failed(&files.name).len());
+            out.push_some(&f::POOL_FAILED_DISKS, [&files.name], (failed > 0).then_some(failed));
         }
         for (name, past) in away.filter(|(name, _)| pools.iter().all(|files| files.name != *name)) {
             remembered(name, past, &mut out);

@@ -5,17 +5,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use gjallarhorn_service::{Failure, FailureKind, Timestamp};
-use gjallarhorn_zfs::parse::conditions::{Surroundings, evaluate};
-use gjallarhorn_zfs::parse::model::{Pool, PoolState, Writable};
+use gjallarhorn_zfs::parse::conditions::{Conditions, Surroundings, evaluate};
+use gjallarhorn_zfs::parse::model::{Pool, PoolState, Vdev, VdevState, Writable};
 use gjallarhorn_zfs::parse::nvlist::Refusal;
 use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::parse::{config, properties};
 use gjallarhorn_zfs::source::kernel;
 
-use crate::disks::Finder;
+use crate::disks::{self, Finder, Member};
 use crate::history::Present;
-use crate::role::{AskKernel, POOL_STATS, Report, Zfs};
-use crate::{arc, io, observe};
+use crate::role::{self, AskKernel, POOL_STATS, Report, Zfs};
+use crate::{arc, clearing, io};
 
 /// With less time left in a round, the kernel is not asked, because the request would probably time out.
 const MIN_TIMEOUT: Duration = Duration::from_millis(50);
@@ -47,6 +47,19 @@ struct Round {
     hostid: Option<u64>,
 }
 
+/// What was read of a pool in this round.
+struct Reading<'a> {
+    name: &'a str,
+    begun: Timestamp,
+    /// Since when the request for its free space has no answer.
+    hangs: Option<Timestamp>,
+    pool: Pool,
+    state: Option<PoolState>,
+    /// As ZFS sees them.
+    conditions: Conditions,
+    members: Vec<Member>,
+}
+
 impl Poller {
     pub(crate) fn new(zfs: Arc<Zfs>, kernel: Box<dyn AskKernel>) -> Poller {
         Poller { disks: Finder::new(zfs.machine.root()), opened: BTreeSet::new(), zfs, kernel }
@@ -65,12 +78,19 @@ impl Poller {
         let round = Round { present, begun: now, started, features: machine.features().ok(), hostid: machine.hostid() };
         self.disks.begin_round(now);
         self.opened.clear();
-        let outcomes: Vec<_> = names.iter().map(|name| self.poll_pool(name, &round)).collect();
+        let mut readings = Vec::new();
+        let outcomes = names.iter().map(|name| self.poll_pool(name, &round).map(|reading| readings.push(reading)));
+        let outcomes: Vec<_> = outcomes.collect();
+        self.keep_all(readings, &round);
         let decided = self.update_presence(&round);
         let foreign = names.iter().filter_map(|name| self.zfs.last_report(name));
         let foreign = foreign.map(|report| report.pool.foreign_layouts.len()).sum();
         self.zfs.results.unknown_layouts(POOL_STATS, foreign);
         self.set_interval(&names, decided, now);
+        for guid in clearing::requested(&self.zfs.folder, &self.zfs.history()) {
+            self.zfs.update_history(|history| history.clear(guid));
+            self.zfs.nudge.give();
+        }
         self.zfs.store(&before);
         let some = outcomes.iter().any(Result::is_ok);
         if some { Ok(()) } else { outcomes.into_iter().next().unwrap_or(Ok(())) }
@@ -84,29 +104,47 @@ impl Poller {
         self.zfs.pace.set(self.zfs.config.poll_interval(settled));
     }
 
-    /// Reads the status of one pool and reports success or failure.
-    fn poll_pool(&mut self, pool: &str, round: &Round) -> Result<(), Failure> {
+    /// Reads the status of one pool, and reports a failure.
+    fn poll_pool<'a>(&mut self, pool: &'a str, round: &Round) -> Result<Reading<'a>, Failure> {
         let begun = Timestamp::now();
-        let state = self.zfs.machine.state(pool).ok().map(|word| word.state);
+        let before = self.zfs.machine.state(pool).ok().map(|word| word.state);
         let outcome = self.left(pool, round).and_then(|left| self.kernel.pool_stats(pool, left));
+        let after = self.zfs.machine.state(pool).ok().map(|word| word.state);
         if self.has_opened(pool, &outcome) {
             self.opened.insert(pool.to_owned());
         }
         let outcome = outcome.and_then(|reply| {
             let report = read(pool, &reply).map_err(|failure| self.zfs.machine.explain_absence(pool, failure))?;
             let writable = if self.is_open(pool, &reply, &report) { self.writable(pool, &report, round) } else { None };
-            Ok(Pool { writable, ..report })
+            // The kernel answers only when a change of the state is complete, so the state at the request may be over.
+            let state =
+                after.filter(|state| before == after && role::is_open(*state)).or_else(|| state_of(&reply, &report));
+            let mut report = Pool { writable, ..report };
+            self.update_pool_history(pool, &mut report, round);
+            let around = Surroundings { module_features: round.features.as_deref(), hostid: round.hostid };
+            let places = self.disks.find(&report);
+            let members =
+                self.zfs.update_history(|history| places.members(pool, &report, history, &self.zfs.config.bays));
+            let hangs = self.kernel.busy_since();
+            Ok(Reading {
+                name: pool,
+                begun,
+                hangs,
+                state,
+                conditions: evaluate(&report, around),
+                pool: report,
+                members,
+            })
         });
-        let outcome = outcome.map(|report| {
-            let partial = partial(pool, &report);
-            self.keep(pool, report, state, round);
-            partial
-        });
-        self.zfs.results.report(POOL_STATS, pool, begun, outcome.as_ref().map_or_else(Some, Option::as_ref));
-        if let Some(since) = self.kernel.busy_since() {
+        let hangs = self.kernel.busy_since();
+        outcome.inspect_err(|failure| self.report_health(pool, begun, Some(failure), hangs))
+    }
+
+    fn report_health(&self, pool: &str, begun: Timestamp, failure: Option<&Failure>, hangs: Option<Timestamp>) {
+        self.zfs.results.report(POOL_STATS, pool, begun, failure);
+        if let Some(since) = hangs {
             self.zfs.results.blocked_since(POOL_STATS, pool, since);
         }
-        outcome.map(drop)
     }
 
     /// Whether the import of a pool has succeeded. Until that is decided its state can be anything, and the kernel does not answer.
@@ -150,30 +188,39 @@ impl Poller {
         }
     }
 
+    /// Stores the reports of a round together, because a disk can be in several pools.
+    fn keep_all(&self, mut readings: Vec<Reading<'_>>, round: &Round) {
+        let members =
+            |readings: &[Reading<'_>]| readings.iter().flat_map(|one| one.members.clone()).collect::<Vec<_>>();
+        let (all, history) = (members(&readings), self.zfs.history());
+        for Reading { name, pool, members, .. } in &mut readings {
+            disks::correct(name, pool, members, &all, &history);
+        }
+        let all = members(&readings);
+        readings.into_iter().for_each(|reading| self.keep(reading, &all, round));
+    }
+
     /// Stores a report, with the beginning of the round as its time.
-    fn keep(&mut self, name: &str, mut pool: Pool, state: Option<PoolState>, round: &Round) {
-        self.update_pool_history(name, &mut pool, round);
-        let around = Surroundings { module_features: round.features.as_deref(), hostid: round.hostid };
+    fn keep(&self, reading: Reading<'_>, all: &[Member], round: &Round) {
+        let Reading { name, begun, hangs, pool, state, conditions, members } = reading;
         let seconds = self.zfs.machine.moment(round.begun).unwrap_or(round.begun).unix.as_secs();
-        let conditions = evaluate(&pool, around);
         let before = self.zfs.last_report(name);
         let is_quiet =
             conditions.healthy() == Some(true) && !pool.is_at_work() && !pool.vdevs().any(|one| one.incomplete);
         let last_unsettled =
             before.as_ref().filter(|before| is_quiet && before.state == state && before.pool.guid == pool.guid);
         let last_unsettled = last_unsettled.map_or(round.begun, |before| before.last_unsettled);
-        let places = self.disks.find(&pool);
-        let disks = self.zfs.update_history(|history| places.disks(name, &pool, history, &self.zfs.config.bays));
+        let advice = members.iter().map(|member| disks::advise(member, all)).collect();
+        let disks: Vec<_> = members.into_iter().map(|member| member.disk).collect();
         let before = before.filter(|before| before.pool.guid == pool.guid);
         let (slowdown, forecast) = before.map(|old| (old.slowdown.clone(), old.forecast.clone())).unwrap_or_default();
         let slowdown = slowdown.next(&pool, round.begun, |vdev| io::kind(&disks, vdev));
         let forecast = forecast.next(pool.writable.map(|space| space.available), round.begun);
-        let samples = observe::report_with_disks(name, &pool, &disks, &slowdown, &conditions, seconds);
-        self.zfs.report(
-            name,
-            Report { taken: round.begun, state, last_unsettled, pool, disks, slowdown, forecast },
-            samples,
-        );
+        let (taken, partial) = (round.begun, partial(name, &pool));
+        let report =
+            Report { taken, state, last_unsettled, pool, disks, advice, conditions, seconds, slowdown, forecast };
+        self.zfs.report(name, report);
+        self.report_health(name, begun, partial.as_ref(), hangs);
     }
 
     /// Updates the history of the pool from its status, and marks the disks that are incomplete according to the history.
@@ -206,6 +253,17 @@ impl Poller {
     fn present<'a>(&'a self, round: &'a Round) -> Present<'a> {
         Present { pools: &round.present, boot: self.zfs.boot.as_deref(), now: round.begun.unix.as_secs() }
     }
+}
+
+/// The state that the kernel files have for a pool with this report.
+fn state_of(reply: &Reply, report: &Pool) -> Option<PoolState> {
+    Some(match report.root.as_ref().and_then(Vdev::state)? {
+        _ if report.suspended.is_some() => PoolState::Suspended,
+        _ if (reply.errno, reply.cookie) != (0, 0) => PoolState::Transitioning,
+        VdevState::Online => PoolState::Online,
+        VdevState::Degraded => PoolState::Degraded,
+        _ => PoolState::Unavail,
+    })
 }
 
 /// Parses a reply.

@@ -5,7 +5,7 @@
 //! device that hangs only delays the pool status.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
@@ -17,6 +17,7 @@ use gjallarhorn_service::results::Results;
 use gjallarhorn_service::role::{Nudge, Pace};
 use gjallarhorn_service::state::StateFile;
 use gjallarhorn_service::{Failure, FailureKind, Timestamp, lock};
+use gjallarhorn_zfs::parse::conditions::Conditions;
 use gjallarhorn_zfs::parse::model::{Pool, PoolState};
 use gjallarhorn_zfs::parse::reply::Reply;
 use gjallarhorn_zfs::source::kernel::Kernel;
@@ -24,7 +25,7 @@ use gjallarhorn_zfs::source::machine::{Machine, PoolFiles};
 
 use crate::config::Config;
 use crate::datasets::{self, Datasets};
-use crate::disks::Disk;
+use crate::disks::{Advice, Disk};
 use crate::forecast::Forecast;
 use crate::history::{self, History};
 use crate::io::slowdown::Slowdown;
@@ -45,13 +46,15 @@ pub struct Zfs {
     pub(crate) config: Config,
     pub(crate) machine: Machine,
     pub(crate) results: Results,
+    /// The state folder.
+    pub(crate) folder: PathBuf,
     file: StateFile,
     history: Mutex<History>,
     /// The boot id, if it can be read.
     pub(crate) boot: Option<String>,
     /// The last report on each pool, for `explain` and for the interval of the poll.
     reports: Mutex<BTreeMap<String, Arc<Report>>>,
-    /// The state of each pool at the last scrape. Locked while samples of a report are put or cleared.
+    /// The state of each pool at the last scrape. Locked while samples are put or cleared.
     live: Mutex<BTreeMap<String, Live>>,
     /// The pools of the last round of the poll; `None` before its first round.
     asked: Mutex<Option<BTreeSet<String>>>,
@@ -97,13 +100,18 @@ impl AskKernel for Kernel {
 /// The last status of a pool that could be read.
 pub(crate) struct Report {
     pub(crate) taken: Timestamp,
-    /// The state in the kernel files when the report was requested.
+    /// The state of the pool when the kernel made the report.
     pub(crate) state: Option<PoolState>,
     /// When the pool last had a fault or a running scan, or was new.
     pub(crate) last_unsettled: Timestamp,
     pub(crate) pool: Pool,
     /// Its physical disks, in the order of `zpool status`.
     pub(crate) disks: Vec<Disk>,
+    /// The advice for each of them.
+    pub(crate) advice: Vec<Advice>,
+    pub(crate) conditions: Conditions,
+    /// The time of the machine or its recording, in seconds since 1970.
+    pub(crate) seconds: u64,
     /// The recent latency of its disks.
     pub(crate) slowdown: Slowdown,
     /// Its free space in the last days.
@@ -117,10 +125,21 @@ struct Live {
     guid: Option<u64>,
 }
 
+/// Whether the kernel has a pool in this state open. Otherwise it goes from one word to another while it tries to open the disks.
+pub(crate) fn is_open(state: PoolState) -> bool {
+    matches!(state, PoolState::Online | PoolState::Degraded | PoolState::Suspended | PoolState::Unknown)
+}
+
 impl Report {
+    fn samples(&self, name: &str) -> Snapshot {
+        let Report { pool, disks, advice, slowdown, conditions, seconds, .. } = self;
+        observe::report_with_disks(name, pool, disks, advice, slowdown, conditions, *seconds)
+    }
+
     /// Whether the state has changed since this report, or another pool has the name now.
     fn is_outdated(&self, live: Live) -> bool {
-        let state = live.state.zip(self.state).is_some_and(|(now, then)| now != then);
+        let state =
+            live.state.zip(self.state).is_some_and(|(now, then)| now != then && (is_open(now) || is_open(then)));
         state || live.guid.zip(self.pool.guid).is_some_and(|(now, then)| now != then)
     }
 }
@@ -145,6 +164,7 @@ impl Zfs {
             results: Results::new(NAME, health),
             history: Mutex::new(file.load_or_default("pools")?),
             file,
+            folder: state.to_owned(),
             boot: machine.boot(),
             machine,
             reports: Mutex::default(),
@@ -172,18 +192,22 @@ impl Zfs {
             Err(failure) if failure.kind == FailureKind::Absent => (Some(Vec::new()), Err(failure)),
             Err(failure) => (None, Err(failure)),
         };
-        self.results.put(KSTAT, "", now, self.live_samples(names.as_deref(), now));
+        let pools = names.map(|names| self.files(&names, now));
+        if let Some(pools) = &pools {
+            self.keep_only(&pools.iter().map(|files| files.name.clone()).collect());
+        }
+        self.show(pools.as_deref().unwrap_or_default(), self.live_samples(pools.as_deref(), now), now);
         outcome
     }
 
-    /// The samples from the kernel files of the pools. `names` is `None` if the pools could not be listed.
-    fn live_samples(&self, names: Option<&[String]>, now: Timestamp) -> Snapshot {
+    /// The samples from the kernel files of the pools. `pools` is `None` if they could not be listed.
+    fn live_samples(&self, pools: Option<&[PoolFiles]>, now: Timestamp) -> Snapshot {
         let version = self.machine.version().ok();
-        let pools = names.map(|names| self.files(names, now));
-        if let Some(pools) = &pools {
-            self.compare(pools);
-            self.keep_only(&pools.iter().map(|files| files.name.clone()).collect());
-        }
+        let reports = lock(&self.reports).clone();
+        let failed = |pool: &str| {
+            let report = reports.get(pool).filter(|report| report.pool.problems.is_empty())?;
+            Some(report.advice.iter().filter(|one| one.has_failed).count())
+        };
         self.results.found(version.is_some() && pools.is_some());
         let history = lock(&self.history);
         let expected = self.expected(&history);
@@ -192,33 +216,41 @@ impl Zfs {
         }
         let input = LiveInput {
             version: version.as_deref(),
-            pools: pools.as_deref(),
+            pools,
             expected: &expected,
             history: &history,
             boot: self.boot.as_deref(),
         };
-        observe::live_with_away(&input, history.away(now.unix.as_secs()))
+        observe::live_with_away(&input, history.away(now.unix.as_secs()), failed)
     }
 
-    /// Compares the current state of the pools with the last reports. If the state of a pool has changed, or another pool has
-    /// the same name now, the samples of its report are dropped and the poll starts a new round. It also does for a new pool,
-    /// but not again for a pool whose status could not be read.
-    fn compare(&self, pools: &[PoolFiles]) {
+    /// Puts the `samples` of the kernel files on the page, with the reports that fit them. A report that does not fit is hidden, and the
+    /// poll starts a new round. It also does for a new pool, but not again for a pool whose status could not be read.
+    ///
+    /// Another scrape may read the page at any moment, so reports are hidden before the states change, and shown after that.
+    fn show(&self, pools: &[PoolFiles], samples: Snapshot, now: Timestamp) {
         let state = |files: &PoolFiles| files.state.as_ref().ok().map(|word| word.state);
         let new = pools.iter().map(|files| (files.name.clone(), Live { state: state(files), guid: files.guid }));
         let mut live = lock(&self.live);
-        *live = new.collect();
         let (reports, asked) = (lock(&self.reports), lock(&self.asked));
-        let mut needs_round = false;
+        let (mut needs_round, mut fit_again) = (false, Vec::new());
+        let before = std::mem::replace(&mut *live, new.collect());
         for (pool, live) in live.iter() {
             match reports.get(pool) {
                 Some(report) if report.is_outdated(*live) => {
                     self.results.clear(POOL_STATS, pool);
                     needs_round = true;
                 }
+                Some(report) if before.get(pool).is_none_or(|live| report.is_outdated(*live)) => {
+                    fit_again.push((pool, report))
+                }
                 Some(_) => {}
                 None => needs_round |= asked.as_ref().is_some_and(|asked| !asked.contains(pool)),
             }
+        }
+        self.results.put(KSTAT, "", now, samples);
+        for (pool, report) in fit_again {
+            self.results.put(POOL_STATS, pool, report.taken, report.samples(pool));
         }
         if needs_round {
             self.nudge.give();
@@ -283,9 +315,9 @@ impl Zfs {
         }
     }
 
-    /// Replaces the last report on a pool. Its samples are shown unless the state of the pool has changed since it was
-    /// requested.
-    pub(crate) fn report(&self, pool: &str, report: Report, samples: Snapshot) {
+    /// Replaces the last report on a pool. If it does not fit the state of the last scrape, the next scrape decides about it.
+    pub(crate) fn report(&self, pool: &str, report: Report) {
+        let samples = report.samples(pool);
         let (live, taken) = (lock(&self.live), report.taken);
         if !live.get(pool).is_some_and(|live| report.is_outdated(*live)) {
             self.results.put(POOL_STATS, pool, taken, samples);

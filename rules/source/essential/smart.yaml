@@ -37,7 +37,8 @@ groups:
         {{ with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial) }}{{ (first .).Labels.smartctl }}{{ else }}DISK{{ end }}
       replace: >-
         {{ with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
-        connect a new disk and run `{{ (first .).Labels.replace }}`. Leave the old one in until the resilver has finished
+        connect a new disk and {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
+        {{ (first .).Labels.steps }}{{ else }}run `{{ (first .).Labels.replace }}`{{ end }}. Leave the old one in until the resilver has finished
         {{- else }}copy what is on it to a new disk{{ end }}
       about: >-
         {{ with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial) }} Model: {{ (first .).Labels.model }}.{{ end }}

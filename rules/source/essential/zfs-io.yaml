@@ -45,7 +45,8 @@ groups:
             ${current_labels}
             Check its cable, and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it
             {{- range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev) -}}
-            : `{{ .Labels.replace }}`{{ end }}.
+            : {{ with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev) -}}
+            {{ (first .).Labels.steps }}{{ else }}`{{ .Labels.replace }}`{{ end }}{{ end }}.
           description: >-
             This disk keeps taking at least ${times} times as long as the other disks of its vdev. It slows down the whole
             pool, and may be about to fail.

@@ -4,7 +4,7 @@
 # - One alert per pool, vdev or disk. What can change while it fires goes into the annotations, not into the labels.
 # - Every join says `on (job, instance, pool)`: two hosts may each have a pool of the same name.
 # - A command that can be copied has the term `pool`, which puts the name in quotes if it has a space.
-# - The exporter names a disk and decides which comes first. No alert depends on that: an older exporter does neither.
+# - The exporter names a disk, and decides which comes first and what to do. No alert depends on that: an older exporter does not.
 # - `summary` is the line on a locked phone: host, what, consequence or number, first thing to do; at most 100 characters.
 # - `over` is the line when the alert ends; at most 80 characters. It says that the alert cleared, never that the pool is fine:
 #   a pool that is no longer SUSPENDED may still be DEGRADED.
@@ -15,9 +15,12 @@ groups:
       pool_removed: on (job, instance, pool) zfs_pool_removed_timestamp_seconds
       # A pool in one of these states has not recovered from anything.
       out_of_service: zfs_pool_state{state!~"online|degraded"} == 1
+      shut: zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}
       disks: topk by (job, instance, pool, vdev) (1, zfs_vdev_info{type=~"disk|file"})
       disk_errors: |-
-        sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
+        sum by (job, instance, pool, vdev) (max by (job, instance, pool, vdev, type) (
+          zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors
+        ))
         * on (job, instance, pool, vdev) group_left (disk) ${disks}
       # Of each top-level vdev that was built with some.
       redundancy: |-
@@ -58,13 +61,17 @@ groups:
         {{ with $repairs }}{{ $first = slice . 0 1 }}{{ $step = (first .).Labels.step }}{{ $name = (first .).Labels.name }}{{ end -}}
       is_resilvering: >-
         query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p)
+      uses_failed: query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)
       time_left: >-
         {{- range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p) }}, {{ .Value }} min left{{ end }}
         {{- range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p) }}, {{ .Value }} h left{{ end }}
+      # The sentences here are for an exporter that has none.
       repair: >-
         {{ $pool := reReplaceAll "^(.* .*)$" "'$1'" $labels.pool -}}
         {{ range $first -}}
-        {{ if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
+        {{ $next := query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev) -}}
+        {{ if $next }}{{ (first $next).Labels.action }}
+        {{- else if eq $step "wait" }}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{ $pool }}`.
         {{- else if eq $step "reconnect" }}Check cable and power of the disk ({{ $name }}), then run `zpool clear {{ $pool }}`. A new disk cannot be filled without it.
         {{- else if eq $step "online" }}Run `zpool online {{ $pool }} {{ .Labels.guid }}`. If the disk ({{ $name }}) is broken: `{{ .Labels.replace }}`, where NEW is the new disk.
         {{- else }}Replace the disk ({{ $name }}): `{{ .Labels.replace }}`, where NEW is the new disk. If only a cable was loose:
@@ -76,10 +83,10 @@ groups:
       facts: >-
         {{ with .Labels.model }}{{ . }}, {{ end -}}
         {{ range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev) }}{{ reReplaceAll "([0-9.]+)" "$1 " (humanize .Value) }}B, {{ end -}}
-        {{ with .Labels.serial }}serial {{ . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}
+        {{ with .Labels.serial }}serial {{ reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" . }}{{ else }}serial unknown{{ end }}, guid {{ .Labels.guid }}
       repair_list: >-
         {{- range $at, $disk := $repairs }}{{ if and (lt $at 4) (ne .Labels.state "online") }} {{ if $at }}Next{{ else }}Disk{{ end }}: {{ .Labels.name }} is
-        {{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} (${facts}).{{ end }}{{ end }}
+        {{ if eq .Labels.step "import" }}renamed{{ else }}{{ reReplaceAll "removed|cant_open|closed" "gone" .Labels.state }}{{ end }}{{ if eq .Labels.step "spared" }}, a spare has its data{{ end }} (${facts}).{{ end }}{{ end }}
       # The disks of a pool that is out of service. The kernel may still call them online.
       lost_list: >-
         {{- "" }}${here}
@@ -95,8 +102,13 @@ groups:
         {{ $info := query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev) -}}
       smartctl: >-
         `smartctl -a {{ $path := "DISK" }}{{ range $info }}{{ if and .Labels.device .Labels.slot }}{{ $path = print "/dev/disk/by-path/" .Labels.slot }}{{ end }}{{ end }}{{ $path }}`
+      # How the disk that is the dot is replaced.
+      steps: >-
+        {{ with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev) }}{{ (first .).Labels.steps }}
+        {{- else }}`{{ .Labels.replace }}`, where NEW is the new disk{{ end }}
+      has_earlier: query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)
       replace: >-
-        {{ range $info }}`{{ .Labels.replace }}`, where NEW is the new disk{{ else }}`zpool replace ${pool} OLD NEW`{{ end }}
+        {{ range $info }}${steps}{{ else }}`zpool replace ${pool} OLD NEW`{{ end }}
       described: >-
         {{ range $info }}The disk (${facts}){{ else }}Disk {{ $labels.disk }} ({{ $labels.vdev }}){{ end }}
       # A disk is known by its guid, because `vdev` may end in a name such as `sda`.
@@ -134,13 +146,20 @@ groups:
           runbook_url: /runbooks/ZfsPoolSuspended
 
       - alert: ZfsPoolUnavailable
+        # A pool is OFFLINE while ZFS reopens its disks, as every scrub does, and UNAVAIL while it tries to do without a disk that it needs.
+        # Both last until the disks have spun up. So the first part needs a report with missing disks, or two minutes.
         # The second part is a pool that failed to open at boot: the kernel calls it "transitioning" from then on. An import in
         # progress has the same state, but its disks are there. The third part is for a pool without a report, because the exporter
         # may not open /dev/zfs or the import hangs: an import takes seconds, seldom minutes.
         numbers: {opening_minutes: 10}
         settings: {limits: {opening_minutes: 1 to 120 minutes to open a pool}}
         expr: |-
-          max by (job, instance, pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}) == 1
+          max by (job, instance, pool) (
+            ${shut} == 1 and on (job, instance, pool) (
+              zfs_vdev_damaged unless on (job, instance, pool) zfs_pool_redundancy_remaining >= 0
+              or min_over_time(${shut}[2m]) == 1 and ${shut} offset 2m == 1
+            )
+          )
           or
           (
             max by (job, instance, pool) (zfs_pool_state{state="transitioning"}) == 1
@@ -154,7 +173,7 @@ groups:
             unless on (job, instance, pool) zfs_pool_redundancy_remaining
           )
         condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
-        while: zfs_pool_state{state="transitioning"} == 1
+        while: zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1
         identity: [job, instance, pool]
         healthy: |-
           zfs_pool_state
@@ -283,6 +302,7 @@ groups:
             can lose 0 more disks.
             {{ if eq $step "replace" }}Replace {{ $name }} now
             {{- else if eq $step "online" }}Bring {{ $name }} online now
+            {{- else if eq $step "import" }}Disk ({{ $name }}) has a new name
             {{- else if eq $step "reconnect" }}Reconnect {{ $name }} now
             {{- else if or (eq $step "wait") (${is_resilvering}) }}Resilvering
             ${time_left}
@@ -302,6 +322,7 @@ groups:
         # The state is read at each scrape, the number of disks that may still fail comes with the next report. Alertmanager
         # does not send again when only the text changes, so the first message would never get its number. Therefore a pool that
         # has just become degraded waits up to a minute for its report, and 15 s more for all of it.
+        # An import takes a faulted disk back and makes the pool ONLINE, which is no recovery.
         for: 15s
         expr: |-
           zfs_pool_state{state="degraded"} == 1
@@ -309,8 +330,9 @@ groups:
             min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0
             unless on (job, instance, pool) zfs_pool_redundancy_remaining
           )
+          or (zfs_pool_state{state="degraded"} == 0) + 1 and on (job, instance, pool) zfs_pool_failed_disks
         condition: zfs_pool_state{state="degraded"} == 1
-        while: zfs_pool_state{state!~"online|transitioning"} == 1
+        while: zfs_pool_state{state!~"online|transitioning|offline"} == 1
         identity: [job, instance, pool]
         healthy: |-
           zfs_pool_state{state="degraded"} == 0
@@ -331,12 +353,14 @@ groups:
             {{- else if $log }} lost a log device
             {{- else if $alone }} has a disk with
             {{ range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev) }}{{ .Value }} {{ end }}errors
+            {{- else if ${uses_failed} }} uses a failed disk{{ $alone = eq (len $repairs) 1 }}
             {{- else }} DEGRADED{{ end }}
             {{- if $alone }} ({{ $name }}){{ end }}
             {{- range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p) }}, can lose {{ .Value }} more{{ end -}}
             .
             {{ if eq $step "replace" }}Replace {{ if $alone }}it{{ else }}{{ $name }} first{{ end }}
             {{- else if eq $step "online" }}Bring {{ if $alone }}it{{ else }}{{ $name }}{{ end }} online
+            {{- else if eq $step "import" }}{{ if $alone }}It{{ else }}One{{ end }} has a new name
             {{- else if or (eq $step "wait") (${is_resilvering}) }}{{ if $spare }}Spare is resilvering{{ else }}Resilvering{{ end }}
             ${time_left}
             {{- else if $spare }}A spare has taken over
@@ -349,6 +373,7 @@ groups:
           description: >-
             {{ $below := ".*" }}${repairs}
             {{ $labels.pool }} still serves all its data, but with fewer sound disks than it was built with.
+            {{- if ${uses_failed} }} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{ end }}
             ${repair_list}
           runbook_url: /runbooks/ZfsPoolDegraded
 
@@ -377,7 +402,7 @@ groups:
       - alert: ZfsDeviceErrors
         # Only disks in use: errors of a disk that was taken out belong to ZfsPoolDegraded. Two minutes let zed take it out first.
         # One that ZFS has marked has the label `state`, by which ZfsPoolDegraded explains it.
-        # Fires until the errors are cleared, as in `zpool status`, or the disk is replaced; an import or a clear resets the counters.
+        # Fires until the errors are cleared, as in `zpool status`, or the disk is replaced. Errors that an import has reset stay until a scrub.
         for: 2m
         expr: |-
           (
@@ -388,6 +413,7 @@ groups:
             or on (job, instance, pool, vdev) max by (job, instance, pool, vdev) (zfs_vdev_state{state="online"} == 1)
           )
           > 0
+          unless on (job, instance, pool, vdev) zfs_disk_earlier_errors{was="faulted"}
         condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
         while: ${disk_errors} > 0
         identity: [job, instance, pool, vdev]
@@ -409,11 +435,11 @@ groups:
             {{ stripPort $labels.instance }}: disk ${disk} in pool {{ $labels.pool }}, errors alert cleared
           action: >-
             ${info}
-            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}`. If it is the disk: ${replace}.
+            Find the cause: ${smartctl}. If it was a cable: `zpool clear ${pool}`{{ if ${has_earlier} }} and `zpool scrub ${pool}`{{ end }}. If it is the disk: ${replace}.
           description: >-
             ${info}
-            ${described} has had read, write or checksum errors since the pool was imported or last
-            cleared. ZFS repaired what it could from the other disks.
+            ${described} has had read, write or checksum errors
+            {{ if ${has_earlier} }}that `zpool status` no longer shows{{ else }}since the pool was imported or last cleared{{ end }}. ZFS repaired what it could from the other disks.
           runbook_url: /runbooks/ZfsDeviceErrors
 
       - alert: ZfsDiskSlow
@@ -487,7 +513,7 @@ groups:
             {{ $labels.pool }}, alert cleared
           action: >-
             ${info}
-            {{ range $info }}Check its cable. If it does not come back: `{{ .Labels.replace }}`, where NEW is the new disk.
+            {{ range $info }}Check its cable. If it does not come back: ${steps}.
             {{- else }}See what is wrong with it: `zpool status ${pool}`. Remove it with `zpool remove`, then add a new one.{{ end }}
           description: >-
             ${info}

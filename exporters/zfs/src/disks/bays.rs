@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use super::Identity;
+use crate::identity::printed;
 
 /// The longest name of a bay, in letters. It is part of the line on the lock screen.
 const LONGEST: usize = 16;
@@ -43,7 +44,7 @@ impl Bays {
     pub(super) fn of<'a>(&'a self, disk: &'a Identity) -> Option<&'a str> {
         let named = self.0.iter().filter(|(key, _)| names(key, disk));
         // A serial number says more than a slot.
-        let best = named.max_by_key(|(key, _)| disk.serial.as_ref() == Some(*key));
+        let best = named.max_by_key(|(key, _)| is_serial(key, disk));
         best.map(|(_, name)| name.as_str()).or(disk.bay.as_deref())
     }
 
@@ -54,11 +55,15 @@ impl Bays {
     }
 }
 
+fn is_serial(key: &str, disk: &Identity) -> bool {
+    disk.serial.as_deref().is_some_and(|serial| serial == key || printed(serial) == key)
+}
+
 /// Whether `key` means this disk. udev makes two links for a SATA port, `…-ata-3` and `…-ata-3.0`, and two for a USB port.
 fn names(key: &str, disk: &Identity) -> bool {
     let plain = |slot: &str| {
         let slot = slot.strip_suffix(".0").filter(|_| slot.contains("-ata-")).unwrap_or(slot);
         slot.replace("-usbv2-", "-usb-").replace("-usbv3-", "-usb-")
     };
-    disk.serial.as_deref() == Some(key) || disk.slot.as_deref().is_some_and(|slot| plain(slot) == plain(key))
+    is_serial(key, disk) || disk.slot.as_deref().is_some_and(|slot| plain(slot) == plain(key))
 }

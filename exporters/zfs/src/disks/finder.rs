@@ -2,18 +2,19 @@
 //!
 //! The path of a device is believed only while the device is open. That of a disk that is gone may lead to any other.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_host::root::Root;
+use gjallarhorn_host::root::{Entry, Root};
 use gjallarhorn_service::Timestamp;
 use gjallarhorn_service::recording::Recording;
 use gjallarhorn_zfs::parse::model::{Pool, Vdev, VdevKind};
 use gjallarhorn_zfs::parse::repair;
 
-use super::host::{Drive, Host, UDEV, only};
+use super::host::{BLOCKS, Drive, Host, UDEV, only};
+use super::survey::{Member, Presence};
 use super::{Bays, Disk, Identity, Names, Udev, command};
 use crate::history::History;
 
@@ -38,8 +39,10 @@ const SETTLED: Duration = Duration::from_secs(60);
 /// Where the devices of a pool are now.
 pub(crate) struct Places {
     host: Arc<Host>,
-    /// The block devices that are open, by guid.
-    open: BTreeMap<u64, String>,
+    /// What the path of each device leads to, by guid; `None` if there is nothing.
+    ends: BTreeMap<u64, Option<String>>,
+    /// The devices that are open.
+    open: BTreeSet<u64>,
 }
 
 impl Finder {
@@ -70,15 +73,20 @@ impl Finder {
         });
         // The kernel calls the lost disks of a suspended pool online.
         let is_open = pool.suspended.is_none() && pool.root.as_ref().and_then(Vdev::serves) == Some(true);
-        let open = devices(pool).filter(|(_, vdev)| is_open && vdev.is_open()).filter_map(|(guid, vdev)| {
+        let open = devices(pool).filter(|(_, vdev)| is_open && vdev.is_open()).map(|(guid, _)| guid);
+        let ends = devices(pool).filter_map(|(guid, vdev)| {
             // Any other path may be on a file system that hangs.
             let end = self
                 .root
                 .end_of(vdev.path.as_deref()?.strip_prefix('/').filter(|path| path.starts_with("dev/"))?)
                 .ok()?;
-            Some((guid, end.strip_prefix("/dev/")?.to_owned()))
+            let block = end.strip_prefix("/dev/")?;
+            let lacks =
+                |folder| self.root.entry(&format!("{folder}/{block}")).is_ok_and(|entry| entry == Entry::Absent);
+            let exists = host.drive(block).is_some() || !lacks(BLOCKS) || !lacks("dev");
+            Some((guid, exists.then(|| block.to_owned())))
         });
-        Places { host: Arc::clone(host), open: open.collect() }
+        Places { host: Arc::clone(host), ends: ends.collect(), open: open.collect() }
     }
 }
 
@@ -98,17 +106,26 @@ fn devices(pool: &Pool) -> impl Iterator<Item = (u64, &Vdev)> {
 }
 
 impl Places {
-    /// The disks of the pool `name`. Updates what the history knows of them.
-    pub(crate) fn disks(&self, name: &str, pool: &Pool, history: &mut History, bays: &Bays) -> Vec<Disk> {
+    /// The devices of the pool `name`. Updates what the history knows of their disks.
+    pub(crate) fn members(&self, name: &str, pool: &Pool, history: &mut History, bays: &Bays) -> Vec<Member> {
         let mut unkept = BTreeMap::new();
         let found = self.remember(pool, history.disks_mut(name).unwrap_or(&mut unkept));
         let connected = self.host.drives().map(|drive| &drive.identity);
         let names = Names::new(connected, history.disks().chain(found.values().map(|(disk, _)| disk)), bays);
         let repairs = repair::order(pool);
-        let disks = devices(pool).filter_map(|(guid, vdev)| {
+        // Without sysfs or /dev, as in some containers, every disk would seem to be gone.
+        let sees_disks = self.ends.values().flatten().any(|block| self.host.drive(block).is_some());
+        let members = devices(pool).filter_map(|(guid, vdev)| {
             let (identity, drive) = found.get(&guid)?;
             let repair = (1..).zip(&repairs).find(|(_, repair)| std::ptr::eq(repair.device, vdev));
-            Some(Disk {
+            let partition = identity.partition.or_else(|| {
+                let top = pool
+                    .tops()
+                    .iter()
+                    .find(|top| command::hides_partition(vdev) && top.walk().any(|one| one.guid == Some(guid)))?;
+                top.walk().filter(|other| other.is_open()).find_map(|other| found.get(&other.guid?)?.0.partition)
+            });
+            let disk = Disk {
                 pool: name.to_owned(),
                 vdev: vdev.name.clone(),
                 guid,
@@ -116,12 +133,40 @@ impl Places {
                 bay: names.bay(identity),
                 name: names.of_device(identity, vdev, guid),
                 device: drive.map(|drive| drive.device.clone()),
-                replace: command::replace(name, vdev, guid, identity.partition),
+                replace: command::replace(name, vdev, guid, partition),
                 repair: repair.map(|(order, repair)| (order, repair.step)),
-                identity: identity.clone(),
+                identity: Identity { partition, ..identity.clone() },
+            };
+            let was_seen = history.pool(name).is_some_and(|past| past.disks.contains_key(&guid));
+            Some(Member {
+                disk,
+                class: vdev.class,
+                presence: if sees_disks { self.presence(guid, *drive, was_seen) } else { Presence::Unknown },
+                table: drive.and_then(|drive| self.host.table(drive)),
+                boots: drive.is_some_and(|drive| self.host.boots(drive)),
+                earlier: history.earlier(guid),
+                has_failed: false,
             })
         });
-        disks.collect()
+        members.collect()
+    }
+
+    /// Where the disk of a device is. `drive` is that disk if it was found.
+    fn presence(&self, guid: u64, drive: Option<&Drive>, was_seen: bool) -> Presence {
+        let Some(end) = self.ends.get(&guid) else { return Presence::Unknown };
+        let at_path = end.as_deref().and_then(|block| self.host.drive(block));
+        // udev may also find the label of the last partition on the whole disk.
+        let labelled = self.host.labelled(guid).filter(|block| self.host.drive(block) == drive);
+        match (drive, labelled.max_by_key(|block| self.host.partition(block))) {
+            (None, _) if end.is_none() => Presence::Gone,
+            // Another disk has its letter.
+            (None, _) if was_seen && at_path.is_some_and(|other| other.identity.serial.is_some()) => Presence::Gone,
+            (Some(_), Some(_)) if at_path == drive => Presence::AtItsPath,
+            (Some(_), Some(block)) => {
+                Presence::Moved(self.host.by_id(block).unwrap_or_else(|| format!("/dev/{block}")))
+            }
+            _ => Presence::Unknown,
+        }
     }
 
     /// The identity of each device, with its disk if that is connected. `known` has the identities that were read from the disks.
@@ -164,9 +209,11 @@ impl Places {
         let is_other = |drive: &Drive| known.is_some_and(|known| differs(known, drive));
         let labelled = || self.host.labelled(guid).map(|block| self.host.drive(block));
         // ZFS may not have noticed yet that its disk was pulled and another one is in the slot. A copy of a disk has its label.
-        let open = self.open.get(&guid).and_then(|block| Some((block.as_str(), self.host.drive(block)?)));
+        let open = self.open.get(&guid).and_then(|guid| self.ends.get(guid)?.as_deref());
+        let open = open.and_then(|block| Some((block, self.host.drive(block)?)));
+        let partition = || self.host.labelled(guid).max_by_key(|block| self.host.partition(block));
         open.filter(|(_, drive)| !is_other(drive) || !drive.is_probed || labelled().any(|other| other == Some(drive)))
-            .or_else(|| self.host.labelled(guid).next().zip(only(labelled()).filter(|drive| !is_other(drive))))
+            .or_else(|| partition().zip(only(labelled()).filter(|drive| !is_other(drive))))
     }
 }
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 use gjallarhorn_host::root::{Entry, Root};
 
-use crate::identity::{Identity, Medium, Udev, bay_of_link, serial_number, serial_of_page, text};
+use crate::identity::{Identity, Layout, Medium, Udev, bay_of_link, serial_number, serial_of_page, text};
 
-const BLOCKS: &str = "sys/class/block";
+pub(super) const BLOCKS: &str = "sys/class/block";
 pub(super) const UDEV: &str = "run/udev/data";
 /// The largest file.
 const LIMIT: usize = 64 * 1024;
@@ -41,6 +41,7 @@ struct Block {
     partition: Option<u32>,
     /// The guid in its ZFS label.
     member: Option<u64>,
+    layout: Layout,
 }
 
 impl Host {
@@ -60,7 +61,8 @@ impl Host {
                 let identity = files.complete(identity, has_enclosure);
                 host.drives.insert(name.clone(), Drive { device: name.clone(), identity, is_probed: udev.is_some() });
             }
-            host.blocks.insert(name, Block { below, partition, member });
+            let layout = udev.as_deref().map(Layout::parse).unwrap_or_default();
+            host.blocks.insert(name, Block { below, partition, member, layout });
         }
         host
     }
@@ -86,6 +88,21 @@ impl Host {
     /// The number of the partition that the block device `name` is.
     pub(super) fn partition(&self, name: &str) -> Option<u32> {
         self.blocks.get(name)?.partition
+    }
+
+    /// The path of the block device `name` in `/dev/disk/by-id`.
+    pub(super) fn by_id(&self, name: &str) -> Option<String> {
+        Some(format!("/dev/disk/by-id/{}", self.blocks.get(name)?.layout.link.as_ref()?))
+    }
+
+    /// The same for a disk, if it has a GPT.
+    pub(super) fn table(&self, drive: &Drive) -> Option<String> {
+        self.blocks.get(&drive.device).filter(|block| block.layout.has_gpt).and_then(|_| self.by_id(&drive.device))
+    }
+
+    /// Whether a disk has a partition for a boot loader.
+    pub(super) fn boots(&self, drive: &Drive) -> bool {
+        self.blocks.values().any(|block| block.layout.boots && block.below.contains(&drive.device))
     }
 
     /// The block devices whose ZFS label has this guid.

@@ -6,12 +6,15 @@
 //! - [`Host`] reads the disks of the machine from sysfs and the database of udev. No disk is opened or woken up.
 //! - [`Finder`] looks up the devices of a pool there, and remembers them.
 //! - [`Names`] gives each disk a short name that is unique on the host.
+//! - `survey` compares the disks of all pools, and `advice` decides the next step for each.
 
+mod advice;
 mod bays;
 mod command;
 mod finder;
 mod host;
 mod names;
+mod survey;
 #[cfg(test)]
 mod tests;
 
@@ -19,11 +22,13 @@ use gjallarhorn_metrics::SnapshotBuilder;
 use gjallarhorn_zfs::parse::model::VdevState;
 use gjallarhorn_zfs::parse::repair::Step;
 
-pub use crate::identity::{Identity, Medium, Udev, serial_of_page};
+pub use crate::identity::{Identity, Layout, Medium, Udev, serial_of_page};
+pub(crate) use advice::{Advice, advise};
 pub use bays::Bays;
 pub(crate) use finder::{Finder, record};
 pub use host::{Drive, Host};
 pub use names::Names;
+pub(crate) use survey::{Member, correct};
 
 use crate::families as f;
 
@@ -52,9 +57,9 @@ pub struct Disk {
     pub repair: Option<(usize, Step)>,
 }
 
-/// Makes the samples of disks.
-pub(crate) fn samples(disks: &[Disk], out: &mut SnapshotBuilder) {
-    for disk in disks {
+/// Makes the samples of disks, and of the advice for each.
+pub(crate) fn samples(disks: &[Disk], advice: &[Advice], out: &mut SnapshotBuilder) {
+    for (disk, advice) in disks.iter().zip(advice) {
         let (pool, vdev, identity) = (disk.pool.as_str(), disk.vdev.as_str(), &disk.identity);
         let labels = [
             pool,
@@ -71,9 +76,17 @@ pub(crate) fn samples(disks: &[Disk], out: &mut SnapshotBuilder) {
         ];
         out.push(&f::DISK_INFO, labels, 1_u64);
         out.push_some(&f::DISK_SIZE_BYTES, [pool, vdev], identity.size);
-        if let Some((order, step)) = disk.repair {
+        if let Some(((order, _), (step, action))) = disk.repair.zip(advice.next.as_ref()) {
             let state = disk.state.unwrap_or(VdevState::Unknown);
             out.push(&f::DISK_REPAIR_ORDER, [pool, vdev, step.word(), state.word()], order);
+            out.push(&f::DISK_NEXT_STEP, [pool, vdev, action], 1_u64);
+        }
+        if let Some(steps) = &advice.replacement {
+            out.push(&f::DISK_REPLACEMENT, [pool, vdev, steps], 1_u64);
+        }
+        if advice.earlier.errors > 0 || advice.earlier.fault {
+            let was = if advice.earlier.fault { "faulted" } else { "online" };
+            out.push(&f::DISK_EARLIER_ERRORS, [pool, vdev, was], advice.earlier.errors);
         }
     }
 }

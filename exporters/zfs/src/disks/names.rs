@@ -3,6 +3,7 @@
 use gjallarhorn_zfs::parse::model::{Vdev, VdevKind};
 
 use super::{Bays, Identity};
+use crate::identity::printed;
 
 /// The fewest letters of a number that are shown.
 const SHORTEST: usize = 4;
@@ -28,7 +29,8 @@ impl<'a> Names<'a> {
     /// `bay 3, serial …K7PZ`, or without the bay; `None` if no number tells the disk from all others.
     #[must_use]
     pub fn name(&self, disk: &Identity) -> Option<String> {
-        let serial = self.ending(disk, |disk| disk.serial.as_deref()).map(|serial| format!("serial {serial}"));
+        let serial =
+            self.ending(disk, |disk| disk.serial.as_deref().map(printed)).map(|serial| format!("serial {serial}"));
         let number = serial.or_else(|| Some(format!("WWN {}", self.ending(disk, |disk| disk.wwn.as_deref())?)))?;
         Some(self.with_bay(disk, number))
     }

@@ -18,7 +18,7 @@ fn bays(text: &str) -> Result<Bays, String> {
 }
 
 /// A device of a pool with this path, about which ZFS knows nothing else.
-fn vdev(path: &str) -> Vdev {
+pub(super) fn vdev(path: &str) -> Vdev {
     let reply = include_bytes!("../../../../common/zfs/fixtures/2.3.9/healthy/dev/zfs/tank.pool_stats");
     let pool = config::reply(&Reply::from_recording(reply).unwrap().packed).unwrap();
     let leaf = pool.vdevs().find(|vdev| vdev.is_leaf()).unwrap().clone();
@@ -53,6 +53,10 @@ fn a_disk_that_was_never_seen_is_named_by_what_the_pool_knows() {
         ("/dev/disk/by-id/usb-JMicron_Generic_0123456789-0:0", "guid 7 (serial unknown)", "/dev/disk/by-id/NEW"),
         ("/dev/disk/by-path/pci-0000:00:17.0-ata-3-part2", "guid 7 (serial unknown)", "/dev/disk/by-id/NEW-part2"),
         ("/dev/sde", "guid 7 (serial unknown)", "/dev/disk/by-id/NEW"),
+        ("/dev/sdp2", "guid 7 (serial unknown)", "/dev/disk/by-id/NEW-part2"),
+        ("/dev/nvme0n1", "guid 7 (serial unknown)", "/dev/disk/by-id/NEW"),
+        ("/dev/nvme0n1p3", "guid 7 (serial unknown)", "/dev/disk/by-id/NEW-part3"),
+        ("/dev/disk/by-partuuid/0a1b-02", "guid 7 (serial unknown)", "/dev/disk/by-id/NEW-partN"),
         ("/dev/mapper/crypt3", "guid 7 (serial unknown)", "/dev/mapper/NEW"),
     ] {
         let vdev = vdev(path);
@@ -83,6 +87,15 @@ fn a_name_fits_no_other_disk() {
     // Another disk is in the bay of one that is gone.
     assert_eq!(names.name(&disk("DEAD0001", "a")).unwrap(), "serial …0001");
     assert_eq!(bays.unused(&[&connected[0], &connected[1]]), ["ZZZZ9999", "b"]);
+}
+
+#[test]
+fn a_seagate_sas_disk_has_the_eight_letters_of_its_label() {
+    let bays = bays("{a: 1, ZA101K1Q: 2}").unwrap();
+    let disks =
+        [disk("ZA101K1Q0000C832WB6A", "a"), disk("AA000000000000001234", "b"), disk("BTWL1234567800C8WB6A", "c")];
+    let names = disks.each_ref().map(|disk| Names::new(&disks, [], &bays).name(disk).unwrap());
+    assert_eq!(names, ["bay 2, serial …1K1Q", "serial …1234", "serial …WB6A"]);
 }
 
 #[test]

@@ -5,9 +5,9 @@ use std::fmt::Write as _;
 
 use gjallarhorn_zfs::parse::activity::Latencies;
 use gjallarhorn_zfs::parse::model::{Class, SpareState, Vdev};
-use gjallarhorn_zfs::parse::repair::Step;
 
 use crate::disks::Disk;
+use crate::identity::printed;
 use crate::io::does_io;
 use crate::numbers::float;
 use crate::observe::spare_state;
@@ -29,11 +29,7 @@ pub(super) fn write(report: &Report, temperatures: &BTreeMap<String, i16>, out: 
     let _ =
         writeln!(out, "  disks       errors are read/write/checksum, times the mean latency, both since the import");
     table(disks.iter().map(|(disk, vdev)| row(disk, vdev, temperatures)), out);
-    let mut repairs: Vec<_> = report.disks.iter().filter_map(|disk| Some((disk.repair?, disk))).collect();
-    repairs.sort_by_key(|((order, _), _)| *order);
-    for ((order, step), disk) in repairs {
-        let _ = writeln!(out, "  {:<11} {}", format!("step {order}"), advice(step, disk));
-    }
+    advice(report, out);
     for (disk, vdev) in &disks {
         if matches!(vdev.class, Class::Spare | Class::Cache) && has_failed(vdev) && disk.repair.is_none() {
             let _ = writeln!(out, "  failed      {} ({}): {}", vdev.class.word(), disk.name, disk.replace);
@@ -44,14 +40,17 @@ pub(super) fn write(report: &Report, temperatures: &BTreeMap<String, i16>, out: 
     }
 }
 
-fn advice(step: Step, disk: &Disk) -> String {
-    let Disk { name, replace, .. } = disk;
-    match step {
-        Step::Reconnect => format!("reconnect {name}: too few disks are left to replace it"),
-        Step::Replace => format!("replace {name}: {replace}"),
-        Step::Online => format!("bring {name} online again"),
-        Step::Wait => format!("wait for the resilver of {name}"),
-        Step::Spared => format!("a spare has taken over from {name}; replace it: {replace}"),
+fn advice(report: &Report, out: &mut String) {
+    let all = || report.disks.iter().zip(&report.advice);
+    for (disk, advice) in all().filter(|(_, advice)| advice.earlier.errors > 0 || advice.earlier.fault) {
+        let fault = if advice.earlier.fault { "a fault and " } else { "" };
+        let errors = format!("{} error{}", advice.earlier.errors, if advice.earlier.errors == 1 { "" } else { "s" });
+        let _ =
+            writeln!(out, "  earlier     {} (guid {}): {fault}{errors} that ZFS has forgotten", disk.name, disk.guid);
+    }
+    let steps = all().filter_map(|(disk, advice)| Some((disk.repair?.0, &advice.next.as_ref()?.1)));
+    for (order, action) in steps.collect::<BTreeMap<_, _>>() {
+        let _ = writeln!(out, "  {:<11} {action}", format!("step {order}"));
     }
 }
 
@@ -71,7 +70,7 @@ fn row(disk: &Disk, vdev: &Vdev, temperatures: &BTreeMap<String, i16>) -> [Strin
     let cells = [
         spare.map(SpareState::word).or(vdev.state().map(|state| state.word())).map(str::to_owned),
         disk.bay.clone(),
-        Some(serial.unwrap_or(&disk.name).clone()),
+        Some(serial.map_or(disk.name.as_str(), |serial| printed(serial)).to_owned()),
         errors,
         serial.and_then(|serial| temperatures.get(serial)).map(|celsius| format!("{celsius} °C")),
         latency(&vdev.activity.reads),

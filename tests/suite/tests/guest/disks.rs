@@ -2,12 +2,16 @@
 
 #![expect(clippy::print_stdout, reason = "a person reads the messages")]
 
+mod passing;
 mod random;
+mod reboot;
+mod root_pools;
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use gjallarhorn_rig::chain::Prometheus;
 use gjallarhorn_rig::http;
+use gjallarhorn_rig::peer::Package;
 use gjallarhorn_rig::place::checkout;
 use serde_json::Value;
 
@@ -31,6 +35,36 @@ impl Told {
         let command = self.action.split('`').find(|part| part.starts_with("zpool replace"));
         Ok(command.with_context(|| format!("no command: {self:?}"))?.replace("NEW", &wwn(new)))
     }
+
+    /// All commands before the first "If", with the pauses of a person who types them.
+    fn commands(&self, new: usize) -> String {
+        let commands = self.action.split(" If ").next().unwrap_or_default().split('`').skip(1).step_by(2);
+        commands.collect::<Vec<_>>().join("; udevadm settle; ").replace("NEW", &wwn(new))
+    }
+}
+
+/// A guest with the exporter and its unit, which is not started yet, and the exporter's port here.
+fn guest_with_unit() -> Result<(Guest, u16)> {
+    let port = free_port()?;
+    let guest = Guest::start_with_systemd(&[(port, 19134)])?;
+    guest.put(&program("gjallarhorn-exporter")?, "/usr/bin/gjallarhorn-exporter")?;
+    let unit = "gjallarhorn-exporter.service";
+    guest.put(&checkout().join("deploy/systemd").join(unit), &format!("/etc/systemd/system/{unit}"))?;
+    Ok((guest, port))
+}
+
+fn put_sgdisk(guest: &Guest) -> Result<()> {
+    let library = "lib/x86_64-linux-gnu/libpopt.so.0";
+    guest.put(&Package::unpack("libpopt0")?.file(library), &format!("/usr/{library}"))?;
+    guest.put(&Package::unpack("gdisk")?.file("sbin/sgdisk"), "/usr/sbin/sgdisk")
+}
+
+/// Fails with every check that has failed, because another boot takes minutes.
+fn all_of<const N: usize>(checks: [(&str, Result<()>); N]) -> Result<()> {
+    let failed: Vec<_> =
+        checks.into_iter().filter_map(|(name, check)| Some(format!("{name}: {:#}", check.err()?))).collect();
+    ensure!(failed.is_empty(), "{}", failed.join("\n"));
+    Ok(())
 }
 
 fn wwn(disk: usize) -> String {
@@ -86,6 +120,18 @@ impl Watch {
         Ok(told)
     }
 
+    /// Waits until a query has a result.
+    fn wait(&self, query: &str) -> Result<f64> {
+        until(query, RULE_TIMEOUT, || self.prometheus.value(query).ok().flatten())
+    }
+
+    /// A page with a report on the pool as it is now.
+    fn page(&self, guest: &Guest, pool: &str) -> Result<Page> {
+        let now: f64 = guest.shell("date +%s.%N")?.trim().parse()?;
+        let read = |page: &Page| page.value("gjallarhorn_source_last_success_timestamp_seconds", &["pool_stats", pool]);
+        until("a new report", TIMEOUT, || Page::scrape(self.port).ok().filter(|page| read(page) > Some(now)))
+    }
+
     fn sample(&self, family: &str, labels: &[&str]) -> Result<f64> {
         until(&format!("{family} {labels:?}"), TIMEOUT, || Page::scrape(self.port).ok()?.value(family, labels))
     }
@@ -107,11 +153,7 @@ cat own";
 #[ignore = "needs root and a virtual machine with OpenZFS"]
 fn the_service_names_a_lost_disk_by_its_serial_number_whatever_its_path_was() -> Result<()> {
     let _turn = ONE_GUEST.lock().unwrap_or_else(PoisonError::into_inner);
-    let port = free_port()?;
-    let guest = Guest::start_with_systemd(&[(port, 19134)])?;
-    guest.put(&program("gjallarhorn-exporter")?, "/usr/bin/gjallarhorn-exporter")?;
-    let unit = "gjallarhorn-exporter.service";
-    guest.put(&checkout().join("deploy/systemd").join(unit), &format!("/etc/systemd/system/{unit}"))?;
+    let (guest, port) = guest_with_unit()?;
     steps(&guest, "service_with_bays; pools_by_every_path")?;
     let watch = Watch::start(port)?;
     for (pool, serial) in [("letters", "RIGDISK01"), ("parts", "RIGDISK03"), ("paths", "RIGDISK05")] {

@@ -4,10 +4,11 @@ use super::*;
 
 /// Prints the lines that the page of the machine or that of its recording has alone, and then the recording's page. The service holds
 /// the lock of its state folder, and a degraded pool has the most to say. A recording has nothing of what is read with the datasets.
+/// Reading them counts as hits of the ARC.
 const COMPARE: &str = "
 set -e; cd /tmp
 gjallarhorn-exporter record report.tar.gz >/dev/null
-page() { gjallarhorn-exporter once --role zfs --state-dir $(mktemp -d) \"$@\" | grep '^zfs_' | grep -v -e first_seen -e txg_syncing -e dataset -e readonly; }
+page() { gjallarhorn-exporter once --role zfs --state-dir $(mktemp -d) \"$@\" | grep '^zfs_' | grep -v -e _arc_ -e first_seen -e txg_syncing -e dataset -e readonly; }
 page >live; page --root report.tar.gz >replayed
 diff live replayed
 ! gzip -dc report.tar.gz | grep -a -o SECRET || exit 1

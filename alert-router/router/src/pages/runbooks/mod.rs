@@ -97,6 +97,8 @@ pub(super) fn filled(name: &str, values: Option<Values<'_>>) -> Option<Filled> {
 impl Filled {
     /// One line of a command as HTML.
     fn command(&mut self, line: &str, values: Option<Values<'_>>) -> String {
+        let fitted = values.and_then(|values| values.with_new_device(line));
+        let line = fitted.as_deref().unwrap_or(line);
         let value = |text: &str, name: &str| values?.get(&self.name, text, name);
         let replaced = COMMANDS.replace(line);
         // The text before a placeholder decides its value, and that text may have been replaced.
@@ -207,6 +209,10 @@ mod tests {
         {
             assert!(page.contains(part), "{part} in {page}");
         }
+        let action =
+            "`zpool replace boot 90 /dev/disk/by-id/NEW-part2` and `zpool replace tank 91 /dev/disk/by-id/NEW-part3`";
+        let page = html("ZfsPoolDegraded", &labels, action);
+        assert!(page.contains("91</var> /dev/disk/by-id/<mark>NEW</mark>-part3"), "{page}");
         for action in ["`zpool replace tank 91 NEW` `zpool online tank 92`", "`zpool replace other 91 NEW`"] {
             assert!(!html("ZfsPoolDegraded", &labels, action).contains(">91<"), "{action}");
         }

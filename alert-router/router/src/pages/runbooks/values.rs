@@ -89,6 +89,20 @@ impl<'a> Values<'a> {
         }
     }
 
+    /// A `zpool` command of a runbook for a whole new disk, changed to the partition or mapped device that the alert has for its pool.
+    pub(super) fn with_new_device(self, line: &str) -> Option<String> {
+        const WHOLE: &str = "/dev/disk/by-id/NEW";
+        let pool = self.labels.get("pool").filter(|_| line.trim_start().starts_with("zpool "))?;
+        let is_of_pool =
+            |command: &&str| command.contains(&format!(" {pool} ")) || command.contains(&format!(" '{pool}' "));
+        let is_part = |new: &&str| {
+            let number = new.strip_prefix("/dev/disk/by-id/NEW-part");
+            *new == "/dev/mapper/NEW" || number.is_some_and(|number| number == "N" || number.parse::<u8>().is_ok())
+        };
+        let commands = self.action.split('`').skip(1).step_by(2).filter(is_of_pool);
+        Some(line.replace(WHOLE, commands.filter_map(|command| command.rsplit(' ').next()).find(is_part)?))
+    }
+
     /// The disk in commands such as `zpool replace tank 9184716305528843071 NEW`, if all name the same.
     fn guid(self, pool: &str) -> Option<&'a str> {
         let guid = |command: &'a str| match command.split(' ').collect::<Vec<_>>()[..] {

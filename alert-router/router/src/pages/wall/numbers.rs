@@ -65,7 +65,9 @@ pub(super) const QUERIES: [Query; 14] = [
     Query {
         kind: Kind::Pool,
         fact: Fact::NotOnline,
-        now: "max by (instance, pool) (zfs_pool_state{state=\"online\"} == bool 0)",
+        // A pool is OFFLINE while a scrub reopens its disks. Its state is unknown then.
+        now: "max by (instance, pool) (zfs_pool_state{state=\"online\"} == bool 0) \
+              unless on (instance, pool) zfs_pool_state{state=\"offline\"} == 1",
         known: Some("zfs_pool_expected"),
     },
     Query {

@@ -163,3 +163,24 @@ fn an_unknown_state_is_shown() {
     assert_eq!(value(&page, "zfs_pool_state{pool=\"b\",state=\"online\"}"), Some("1"));
     assert!(stage.role.explain(at(0)).contains("`MELTING`"));
 }
+
+#[test]
+fn a_page_has_the_report_that_fits_its_state() {
+    let (root, stage) = reported();
+    let state = |word: &str| fs::write(root.path().join("proc/spl/kstat/zfs/tank/state"), word).unwrap();
+    let left = || value(&stage.page(at(1)), "zfs_pool_redundancy_remaining{pool=\"tank\"}").map(str::to_owned);
+    for is_asked_meanwhile in [false, true] {
+        state("OFFLINE\n");
+        if is_asked_meanwhile {
+            stage.round(at(1)).unwrap();
+        }
+        assert_eq!(left(), None, "a scrub reopens the disks");
+        state("ONLINE\n");
+        assert_eq!(left().as_deref(), Some("2"));
+    }
+    state("DEGRADED\n");
+    let report = "dev/zfs/tank.pool_stats";
+    fs::copy(fixture("2.3.9/exhausted").join(report), root.path().join(report)).unwrap();
+    stage.round(at(1)).unwrap();
+    assert_eq!(left().as_deref(), Some("0"), "the poll saw the change before a scrape did");
+}

@@ -103,7 +103,10 @@ fn explain_names_a_dead_spare_and_a_dead_cache_but_no_spare_in_use() {
     let stage = Stage::recorded("2.3.9/spare-resilvered");
     stage.round(at(0)).unwrap();
     let text = stage.role.explain(at(5));
-    assert!(!text.contains("  failed  ") && text.contains("a spare has taken over from WWN …0003"), "{text}");
+    assert!(
+        !text.contains("  failed  ") && text.contains("A spare has taken over. Replace the disk (WWN …0003)"),
+        "{text}"
+    );
     let mut reports = lock(&stage.role.reports);
     let pool = &mut Arc::get_mut(reports.get_mut("tank").unwrap()).unwrap().pool;
     for stats in pool.spares.iter_mut().chain(&mut pool.caches).filter_map(|vdev| vdev.stats.as_mut()) {

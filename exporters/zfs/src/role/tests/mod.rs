@@ -6,6 +6,7 @@ mod history;
 mod interval;
 mod io;
 mod pages;
+mod records;
 mod returning_disk;
 mod space;
 

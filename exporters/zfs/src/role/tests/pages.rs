@@ -55,7 +55,11 @@ const NOT_RECORDED: &[&str] = &[
     "zfs_removal_progress_ratio",
     // These recordings have no block devices.
     "zfs_disk_size_bytes",
+    // They have only whole disks, and none that is faulted.
+    "zfs_disk_replacement_info",
+    "zfs_pool_failed_disks",
     // A recording is a single moment, and these need two.
+    "zfs_disk_earlier_errors",
     "zfs_pool_removed_timestamp_seconds",
     "zfs_vdev_slowdown_ratio",
     // They are off by default.

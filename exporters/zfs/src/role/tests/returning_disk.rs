@@ -15,7 +15,7 @@ const ONLINE: u64 = 7;
 const RESILVER: u64 = 2;
 
 /// Changes every array of this name in a packed report.
-fn change(report: &mut [u8], name: &str, change: impl Fn(&mut [u64])) {
+pub(super) fn change(report: &mut [u8], name: &str, change: impl Fn(&mut [u64])) {
     let key = format!("{name}\0");
     let places = report.windows(key.len()).enumerate().filter(|(_, bytes)| *bytes == key.as_bytes());
     let places: Vec<_> = places.map(|(at, _)| at).collect();

@@ -47,7 +47,11 @@ pub(super) enum Outcome {
 /// Whether the configuration means this disk by `key`. `known` is what an earlier run has stored about it.
 pub(super) fn is_named(key: &DiskKey, device: &Device, known: Option<&Disk>) -> bool {
     let names = [device.identity.serial.as_ref(), device.identity.slot.as_ref(), device.kind.as_ref()];
-    names.into_iter().chain([known.map(|disk| &disk.serial)]).flatten().any(|name| *name == key.0)
+    names
+        .into_iter()
+        .chain([known.map(|disk| &disk.serial)])
+        .flatten()
+        .any(|name| *name == key.0 || crate::identity::printed(name) == key.0)
 }
 
 impl Run<'_> {

@@ -1,0 +1,109 @@
+//! The errors and faults of a disk outlast a reboot.
+
+use gjallarhorn_host::testing::put;
+
+use super::returning_disk::change;
+use super::*;
+
+const REMOVED: u64 = 3;
+const FAULTED: u64 = 5;
+const ONLINE: u64 = 7;
+const REPORT: &str = "dev/zfs/tank.pool_stats";
+
+struct Host {
+    root: tempfile::TempDir,
+    stage: Stage,
+    /// Function, state and start of the last scan.
+    scan: [u64; 3],
+}
+
+impl Host {
+    /// After a report in which one disk has this state and so many read errors.
+    fn with(state: u64, errors: u64) -> Host {
+        let root = machine(&[("proc/spl/kstat/zfs/tank/state", "ONLINE\n"), (REPORT, "")]);
+        let host = Host { stage: Stage::new(root.path(), &Config::default()), root, scan: [1, 2, 500] };
+        assert_eq!(host.earlier(state, errors), "");
+        host
+    }
+
+    fn reboot(self, boot: &str) -> Host {
+        put(self.root.path(), "proc/sys/kernel/random/boot_id", boot).unwrap();
+        Host { stage: Stage::restarted(self.root.path(), &Config::default(), self.stage.state), ..self }
+    }
+
+    /// The end of the sample of `zfs_disk_earlier_errors` after such a report.
+    fn earlier(&self, state: u64, errors: u64) -> String {
+        let mut report = bounded::read(&fixture("2.3.9/disk-gone").join(REPORT), 1 << 24).unwrap();
+        change(&mut report, "vdev_stats", |words| {
+            if words[1] == REMOVED {
+                (words[1], words[20]) = (state, errors);
+            }
+        });
+        change(&mut report, "scan_stats", |words| {
+            words.fill(0);
+            words[..3].copy_from_slice(&self.scan);
+            words[3] = self.scan[2] + 1;
+        });
+        fs::write(self.root.path().join(REPORT), report).unwrap();
+        self.stage.round(at(0)).unwrap();
+        let page = self.stage.page(at(0));
+        page.lines().filter_map(|line| Some(line.split_once("03\",was=")?.1.replace(['"', '}'], ""))).collect()
+    }
+
+    fn has_failed_disk(&self) -> bool {
+        value(&self.stage.page(at(0)), "zfs_pool_failed_disks{pool=\"tank\"}") == Some("1")
+    }
+}
+
+#[test]
+fn a_fault_stays_until_a_later_scrub_is_complete() {
+    let mut host = Host::with(FAULTED, 97);
+    host.scan = [1, 1, 600];
+    host.earlier(FAULTED, 97);
+    let mut host = host.reboot("second");
+    assert!(host.has_failed_disk(), "before the first report");
+    // The scrub that was running, a resilver, a canceled scrub and a running one.
+    for scan in [[1, 2, 600], [2, 2, 700], [1, 3, 800], [1, 1, 100]] {
+        host.scan = scan;
+        assert_eq!(host.earlier(ONLINE, 0), "faulted 97", "{scan:?}");
+    }
+    let mut host = host.reboot("third");
+    assert_eq!(host.earlier(ONLINE, 0), "faulted 97");
+    assert!(host.stage.role.explain(at(0)).contains("a fault and 97 errors that ZFS has forgotten"));
+    host.scan = [1, 2, 100];
+    assert_eq!((host.earlier(ONLINE, 0).as_str(), host.has_failed_disk()), ("", false));
+}
+
+#[test]
+fn errors_add_up_and_a_scrub_with_errors_is_not_passed() {
+    let mut host = Host::with(ONLINE, 1).reboot("second");
+    assert_eq!((host.earlier(ONLINE, 0).as_str(), host.has_failed_disk()), ("online 1", false));
+    host.scan = [1, 2, 600];
+    assert_eq!(host.earlier(ONLINE, 2), "online 1");
+    assert_eq!(host.reboot("third").earlier(ONLINE, 0), "online 3");
+}
+
+#[test]
+fn zpool_clear_ends_the_record_and_pulling_the_disk_does_not() {
+    let host = Host::with(FAULTED, 97);
+    assert_eq!(host.earlier(REMOVED, 0), "faulted 97");
+    assert_eq!(host.earlier(ONLINE, 1), "faulted 97");
+    assert_eq!(host.earlier(ONLINE, 0), "");
+    let host = Host::with(FAULTED, 0);
+    host.earlier(ONLINE, 0);
+    assert!(!host.reboot("second").has_failed_disk());
+}
+
+#[test]
+fn a_file_clears_only_what_happened_before_it_was_touched() {
+    let host = Host::with(FAULTED, 97).reboot("second");
+    host.earlier(ONLINE, 0);
+    let (guid, since) = host.stage.role.history().troubled().next().unwrap();
+    let file = fs::File::create(host.stage.state.path().join(format!("clear-{guid}"))).unwrap();
+    for (touched, stays) in [(since - 1, true), (since + 1, false)] {
+        file.set_modified(std::time::UNIX_EPOCH + Duration::from_secs(touched)).unwrap();
+        host.earlier(ONLINE, 0);
+        host.earlier(ONLINE, 0);
+        assert_eq!(host.has_failed_disk(), stays);
+    }
+}
