@@ -7,7 +7,7 @@
 #                       listens on 0.0.0.0). The other way, 10.0.2.2 there is 127.0.0.1 here.
 #     --disks N         SCSI disks (default 12), wwn-0x5000c500a00000NN, of --disk-size S (1G, sparse);
 #                       the last one has 4 KiB sectors inside
-#     --mem MB (1024)   --smp N ($GJALLARHORN_GUEST_CPUS, else 2)   --accel kvm|tcg|count|auto   --lifetime S (3600) it ends itself after;
+#     --mem MB (1024)   --smp N (2)   --accel kvm|tcg|count|auto   --lifetime S (3600) it ends itself after;
 #                       count: its clock runs by instructions, 2 ns each, whatever else this machine does
 #     --init systemd    boot it like an installed Debian, with systemd and its services (default: only the
 #                       agent that runs commands)
@@ -95,7 +95,7 @@ launch() {
 }
 
 start() {
-  local suite=${GJALLARHORN_GUEST:-trixie} ports=() disks=12 size=1G mem=1024 smp=${GJALLARHORN_GUEST_CPUS:-2} accel lifetime=3600 init=agent smart='' dir image
+  local suite=${GJALLARHORN_GUEST:-trixie} ports=() disks=12 size=1G mem=1024 smp=2 accel lifetime=3600 init=agent smart='' dir image
   accel=$(accelerator)
   while [ $# -gt 1 ]; do
     case $1 in
