@@ -52,7 +52,7 @@ fn slow_disks_fire_nothing_and_a_pool_that_stays_unopened_does() -> Result<()> {
 
     steps(&guest, "stay_unopened")?;
     watch.wait("ALERTS{alertname='ZfsPoolUnavailable',alertstate='firing'}")?;
-    steps(&guest, "unhang")?;
+    guest.scenario(&["unhang"])?;
     watch.wait("absent(ALERTS{alertname='ZfsPoolUnavailable'})")?;
     guest.no_kernel_fault()
 }
