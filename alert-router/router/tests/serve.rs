@@ -241,6 +241,9 @@ fn a_journal_lost_under_a_running_router_is_told_and_written_anew() {
         router.start();
         assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
         router.until("/preview", "odin: Tank is gone");
+        // A loss is noticed between two commits. The answer to a webhook follows the commit of the delivery.
+        router.until("/metrics", r#"outcome="delivered"} 1"#);
+        assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Tank")).0, 200);
         lose(&router.state());
         assert_eq!(router.ask("POST", "/v1/alertmanager", &webhook("Mirror")).0, 200, "{loss}");
         router.until("/preview", "its journal was deleted");

@@ -104,6 +104,8 @@ impl Incident {
         }
         // The journal now has rows of both releases.
         self.wait_until_sent(&["phone", "inbox"])?;
+        // A queue is empty before that is on disk, and a kill in between repeats the message. A webhook waits for the disk.
+        self.deliver(alert("third"))?;
         self.router.kill()?;
         self.router.start()?;
         let pools = ["first", "second", "third"];
