@@ -43,7 +43,7 @@ alerts:
         label_join(label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")
         and on(cluster) quorum_api_server_ready == 1
         unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-        or on(cluster,node) (label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) (gjallarhorn:current{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="ApiServerDown"} and <<fired>>)),"alert_id","/","cluster","node")
+        or on(cluster,node) (label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) (gjallarhorn:held{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="ApiServerDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="ApiServerDown"} and <<fired>>)),"alert_id","/","cluster","node")
         or (label_replace((gjallarhorn:current{alertname="ApiServerDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="ApiServerDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="ApiServerDown"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="ApiServerDown"}) and on(cluster,node) (quorum_api_server_ready)
   AppDown:
     set: house
@@ -115,7 +115,7 @@ alerts:
       observed: |-
         label_join(backup_data_state{state="dropped"} == 1
         unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-        or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) (gjallarhorn:current{alertname="BackupDataDropped"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupDataDropped"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupDataDropped"} and <<fired>>)),"alert_id","/","job","instance","type","data")
+        or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) (gjallarhorn:held{alertname="BackupDataDropped"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupDataDropped"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupDataDropped"} and <<fired>>)),"alert_id","/","job","instance","type","data")
         or gjallarhorn:current{alertname="BackupDataDropped"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
   BackupEmpty:
     set: essential
@@ -130,8 +130,8 @@ alerts:
       observed: |-
         label_join((backup_last_files == 0 or backup_last_size_bytes == 0)
         and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1
-        or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupEmpty"}[1d])
-        and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupEmpty"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupEmpty"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupEmpty"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupEmpty"}
+        and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupEmpty"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupEmpty"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupEmpty"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupEmpty"} and on(job,instance,target,item) ((backup_last_files or backup_last_size_bytes)
         and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1)
   BackupForgotten:
@@ -178,7 +178,7 @@ alerts:
         label_join(backup_last_success_timestamp_seconds == 0
         and on(job,instance,target,item) backup_lost_total > 0
         unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-        or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupLost",severity="critical"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupLost",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupLost",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="critical"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
     - severity: warning
       wait: 300
@@ -186,7 +186,7 @@ alerts:
         label_join(increase(backup_lost_total[1d]) > 0
         and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
         or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0
-        unless on(job,instance,target,item) ALERTS{alertname="BackupLost",<<critical>>}) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupLost",severity="warning"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="warning"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        unless on(job,instance,target,item) ALERTS{alertname="BackupLost",<<critical>>}) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupLost",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupLost",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupLost",severity="warning"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(job,instance,target,item) (backup_lost_total
         and on(job,instance,target,item) backup_last_success_timestamp_seconds)
   BackupMissing:
@@ -198,7 +198,7 @@ alerts:
       wait: 900
       observed: |-
         label_join(backup_data_state{state="none"} == 1
-        or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) (gjallarhorn:current{alertname="BackupMissing"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupMissing"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupMissing"} and <<fired>>)),"alert_id","/","job","instance","type","data")
+        or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) (gjallarhorn:held{alertname="BackupMissing"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupMissing"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupMissing"} and <<fired>>)),"alert_id","/","job","instance","type","data")
         or gjallarhorn:current{alertname="BackupMissing"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
   BackupNeverSucceeded:
     set: essential
@@ -222,7 +222,7 @@ alerts:
         and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
         and on(job,instance,target,item) backup_deadline_timestamp_seconds
         unless on(job,instance,target,item) backup_paused == 1
-        unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupNeverSucceeded"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupNeverSucceeded"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupNeverSucceeded"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupNeverSucceeded"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupNeverSucceeded"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
   BackupOverdue:
     set: essential
@@ -239,9 +239,9 @@ alerts:
         label_join(time() - (backup_last_success_timestamp_seconds > 0)
         and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
         unless on(job,instance,target,item) backup_paused == 1
-        or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupOverdue"}[1d])
+        or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupOverdue"}
         and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
-        unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupOverdue"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupOverdue"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupOverdue"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupOverdue"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupOverdue"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupOverdue"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupOverdue"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0
         and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
   BackupPartMissing:
@@ -295,7 +295,7 @@ alerts:
       observed: |-
         label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
         and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-        or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupScheduleRemoved"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupScheduleRemoved"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupScheduleRemoved"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupScheduleRemoved"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupScheduleRemoved"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(job,instance,target,item) (backup_deadline_timestamp_seconds)
   BackupShrunk:
     set: essential
@@ -320,8 +320,8 @@ alerts:
       wait: 0
       observed: |-
         label_join(floor(100 * ((backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_files > 0) / (backup_usual_files > 0))) < <<percent>>
-        or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupShrunk"}[1d])
-        and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) (gjallarhorn:current{alertname="BackupShrunk"} >= <<for_seconds>> or gjallarhorn:current{alertname="BackupShrunk"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupShrunk"} and <<fired>>)),"alert_id","/","job","instance","target","item")
+        or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupShrunk"}
+        and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupShrunk"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupShrunk"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupShrunk"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
       annotations:
         condition: 100 * backup_last_files / backup_usual_files < <<percent>> or 100 * backup_last_size_bytes / backup_usual_size_bytes < <<percent>>{{range printf `gjallarhorn:no_data{alertname="BackupShrunk",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -335,6 +335,13 @@ alerts:
     rules:
     - severity: warning
       wait: 21600
+      observed: |-
+        label_join(backup_free_bytes
+        < on(job,instance,target) group_left()
+        0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d))
+        or on(job,instance,target) (backup_free_bytes < on(job,instance,target) group_left() 0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d) or on(job,instance,target) 0 * backup_free_bytes + on(job,target) group_left() max by(job,target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on(job,instance) up))) and on(job,instance,target) (gjallarhorn:held{alertname="BackupSpaceLow"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupSpaceLow"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupSpaceLow"} and <<fired>>)),"alert_id","/","job","instance","target")
+        or gjallarhorn:current{alertname="BackupSpaceLow"} and on(job,instance,target) (backup_free_bytes
+        and on(job,instance,target) max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d) or on(job,instance,target) 0 * backup_free_bytes + on(job,target) group_left() max by(job,target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on(job,instance) up)))
   BackupStaleLock:
     set: optional
     file: backup
@@ -560,7 +567,7 @@ alerts:
         label_join(max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
         and
         max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
-        or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() (gjallarhorn:current{alertname="DnsDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="DnsDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="DnsDown"} and <<fired>>)),"alert_id","/")
+        or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() (gjallarhorn:held{alertname="DnsDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="DnsDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="DnsDown"} and <<fired>>)),"alert_id","/")
         or gjallarhorn:current{alertname="DnsDown"} and on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
   DomainNotTolerated:
     set: optional
@@ -652,7 +659,7 @@ alerts:
         label_join(up{job=~".*gjallarhorn-exporter.*"} == 0
         and on(job,instance)
         (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1 or on(job,instance) (last_over_time(quorum_voters[1d]) unless on(cluster) quorum_voters))
-        or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) (gjallarhorn:current{alertname="ExporterDown",severity="critical"} >= <<for_seconds>> or gjallarhorn:current{alertname="ExporterDown",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"} and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) (gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="critical"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="ExporterDown",severity="critical"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"})
       annotations:
         description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
@@ -667,7 +674,7 @@ alerts:
         or
         absent(up{job=~".*gjallarhorn-exporter.*"})
         or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0
-        unless on(job,instance) ALERTS{alertname="ExporterDown",<<critical>>}) and on(job,instance) (gjallarhorn:current{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:current{alertname="ExporterDown",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"} and <<fired>>)),"alert_id","/","job","instance")
+        unless on(job,instance) ALERTS{alertname="ExporterDown",<<critical>>}) and on(job,instance) (gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="ExporterDown",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="ExporterDown",severity="warning"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="ExporterDown",severity="warning"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
       annotations:
         description: '{{if $labels.instance}}Prometheus has had no answer for <<for_words>>. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
@@ -679,7 +686,7 @@ alerts:
       wait: 1800
       observed: |-
         label_join(group by(exported_namespace,name) (flux_resource_info{ready="False",suspended!="True"} or gotk_resource_info{ready="False",suspended!="true"})
-        or on(exported_namespace,name) (group by(exported_namespace,name) (flux_resource_info{ready="Unknown",suspended!="True"} or gotk_resource_info{ready="Unknown",suspended!="true"})) and on(exported_namespace,name) (gjallarhorn:current{alertname="FluxStuck"} >= <<for_seconds>> or gjallarhorn:current{alertname="FluxStuck"} and on(alert_id) (gjallarhorn:alert:open{alertname="FluxStuck"} and <<fired>>)),"alert_id","/","exported_namespace","name")
+        or on(exported_namespace,name) (group by(exported_namespace,name) (flux_resource_info{ready="Unknown",suspended!="True"} or gotk_resource_info{ready="Unknown",suspended!="true"})) and on(exported_namespace,name) (gjallarhorn:held{alertname="FluxStuck"} >= <<for_seconds>> or gjallarhorn:held{alertname="FluxStuck"} and on(alert_id) (gjallarhorn:alert:open{alertname="FluxStuck"} and <<fired>>)),"alert_id","/","exported_namespace","name")
         or gjallarhorn:current{alertname="FluxStuck"} and on(exported_namespace,name) (flux_resource_info{ready="True"} or gotk_resource_info{ready="True"})
   GatewayDown:
     set: essential
@@ -698,7 +705,7 @@ alerts:
         label_join(label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
         and on(cluster,node) quorum_member_info{role!="voter"} == 1
         or on(cluster,node) (label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
-        and on(cluster,node) quorum_member_info) and on(cluster,node) (gjallarhorn:current{alertname="GhostMember"} >= <<for_seconds>> or gjallarhorn:current{alertname="GhostMember"} and on(alert_id) (gjallarhorn:alert:open{alertname="GhostMember"} and <<fired>>)),"alert_id","/","cluster","node")
+        and on(cluster,node) quorum_member_info) and on(cluster,node) (gjallarhorn:held{alertname="GhostMember"} >= <<for_seconds>> or gjallarhorn:held{alertname="GhostMember"} and on(alert_id) (gjallarhorn:alert:open{alertname="GhostMember"} and <<fired>>)),"alert_id","/","cluster","node")
         or gjallarhorn:current{alertname="GhostMember"} and on(cluster,node) (quorum_peer_up and on(cluster,node) quorum_member_info)
       annotations:
         summary: |-
@@ -716,7 +723,7 @@ alerts:
         and on(cluster) (max by(cluster) (sum by(cluster,instance) (max by(cluster,instance,role) (quorum_members))) >= 2 or quorum_worker_info)
         or on(cluster) (max by(cluster) (quorum_ha) == 0
         and on(cluster) max by(cluster) (quorum_voters) < 3
-        and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) (gjallarhorn:current{alertname="HaNotEnabled"} >= <<for_seconds>> or gjallarhorn:current{alertname="HaNotEnabled"} and on(alert_id) (gjallarhorn:alert:open{alertname="HaNotEnabled"} and <<fired>>)),"alert_id","/","cluster")
+        and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) (gjallarhorn:held{alertname="HaNotEnabled"} >= <<for_seconds>> or gjallarhorn:held{alertname="HaNotEnabled"} and on(alert_id) (gjallarhorn:alert:open{alertname="HaNotEnabled"} and <<fired>>)),"alert_id","/","cluster")
         or gjallarhorn:current{alertname="HaNotEnabled"} and on(cluster) (quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
   HaStatusLies:
     set: essential
@@ -765,7 +772,7 @@ alerts:
       wait: 3600
       observed: |-
         label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - <<percent>> / 100) < <<gibibytes>>
-        or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - <<percent>> / 100)) < 1.1 * <<gibibytes>>) and on(job,instance,device) (gjallarhorn:current{alertname="HostDiskFilling"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFilling"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling"} and <<fired>>)))
+        or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - <<percent>> / 100)) < 1.1 * <<gibibytes>>) and on(job,instance,device) (gjallarhorn:held{alertname="HostDiskFilling"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFilling"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostDiskFilling"} and <<fired>>)))
         * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
         or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
         or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
@@ -805,7 +812,7 @@ alerts:
       wait: 300
       observed: |-
         label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < <<percent_free>> / 100) < <<gibibytes>>
-        or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * <<percent_free>> / 100) < 1.1 * <<gibibytes>>) and on(job,instance,device) (gjallarhorn:current{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostDiskFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostDiskFull"} and <<fired>>)))
+        or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * <<percent_free>> / 100) < 1.1 * <<gibibytes>>) and on(job,instance,device) (gjallarhorn:held{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostDiskFull"} and <<fired>>)))
         * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
         or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
         or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
@@ -847,6 +854,12 @@ alerts:
     rules:
     - severity: warning
       wait: 900
+      observed: |-
+        label_join((max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 < (max by(job,instance,device) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,alert_subject) group_left() max by(job,instance,alert_subject) (max_over_time((label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,device) group_left() max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))[7d:15m]))) or max by(job,instance,device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))) / 125000
+        or on(job,instance,device) (max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 <= max by(job,instance,device) (gjallarhorn:last{alertname="HostLinkSlow"} and gjallarhorn:held{alertname="HostLinkSlow"} < 6 * 86400)) and on(job,instance,device) (gjallarhorn:held{alertname="HostLinkSlow"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostLinkSlow"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostLinkSlow"} and <<fired>>)))
+        * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") or 0 * max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)) ^ 0,"alert_id","/","job","instance","device")
+        or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,alert_subject) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") and on(job,instance,device) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))
+        or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,device,alert_subject) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)
   HostMemoryLow:
     set: house
     file: hosts
@@ -921,7 +934,7 @@ alerts:
       wait: 600
       observed: |-
         label_join((max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>)
-        or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>> - 3)) and on(job,instance,chip) (gjallarhorn:current{alertname="HostTooHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="HostTooHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostTooHot"} and <<fired>>)))
+        or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>> - 3)) and on(job,instance,chip) (gjallarhorn:held{alertname="HostTooHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostTooHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="HostTooHot"} and <<fired>>)))
         * on(job,instance,chip) group_left(alert_subject) topk by(job,instance,chip) (1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,"alert_id","/","job","instance","chip")
         or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") and on(job,instance,chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
         or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,chip,alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
@@ -951,7 +964,7 @@ alerts:
         label_join(max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
         unless
         max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
-        or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() (gjallarhorn:current{alertname="InternetDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="InternetDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="InternetDown"} and <<fired>>)),"alert_id","/")
+        or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() (gjallarhorn:held{alertname="InternetDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="InternetDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="InternetDown"} and <<fired>>)),"alert_id","/")
         or gjallarhorn:current{alertname="InternetDown"} and on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
   KubeNodeDown:
     set: house
@@ -977,7 +990,7 @@ alerts:
         label_join(max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
         unless on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
         unless on(cluster) max by(cluster) (quorum_leader_confirmed unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
-        or on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster) (gjallarhorn:current{alertname="KubernetesDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="KubernetesDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="KubernetesDown"} and <<fired>>)),"alert_id","/","cluster")
+        or on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster) (gjallarhorn:held{alertname="KubernetesDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="KubernetesDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="KubernetesDown"} and <<fired>>)),"alert_id","/","cluster")
         or (label_replace((gjallarhorn:current{alertname="KubernetesDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="KubernetesDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="KubernetesDown"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="KubernetesDown"}) and on(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
   LeaderFlapping:
     set: optional
@@ -1032,7 +1045,7 @@ alerts:
       wait: 1800
       observed: |-
         label_join(100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>>
-        or on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>> + 1) and on(job) (gjallarhorn:current{alertname="MinioFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="MinioFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="MinioFull"} and <<fired>>)),"alert_id","/","job")
+        or on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>> + 1) and on(job) (gjallarhorn:held{alertname="MinioFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="MinioFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="MinioFull"} and <<fired>>)),"alert_id","/","job")
         or gjallarhorn:current{alertname="MinioFull"} and on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes))
       annotations:
         condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="MinioFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -1055,7 +1068,7 @@ alerts:
         unless on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
         unless on(node) (node_conformity_info and on(job,instance) node_conformity_ok{check="hostname_node"} == 0)
-        or on(cluster,node) (max by(cluster,node) (quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster,node) (gjallarhorn:current{alertname="NodeListMismatch"} >= <<for_seconds>> or gjallarhorn:current{alertname="NodeListMismatch"} and on(alert_id) (gjallarhorn:alert:open{alertname="NodeListMismatch"} and <<fired>>)),"alert_id","/","cluster","node")
+        or on(cluster,node) (max by(cluster,node) (quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster,node) (gjallarhorn:held{alertname="NodeListMismatch"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeListMismatch"} and on(alert_id) (gjallarhorn:alert:open{alertname="NodeListMismatch"} and <<fired>>)),"alert_id","/","cluster","node")
         or gjallarhorn:current{alertname="NodeListMismatch"} and on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
   NodeMachineIdDuplicate:
     set: optional
@@ -1089,7 +1102,7 @@ alerts:
         unless on(cluster,node) quorum_kubernetes_node_mismatch
         unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
         unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-        or on(cluster,node) (label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) (gjallarhorn:current{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:current{alertname="NodeNotReady"} and on(alert_id) (gjallarhorn:alert:open{alertname="NodeNotReady"} and <<fired>>)),"alert_id","/","cluster","node")
+        or on(cluster,node) (label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) (gjallarhorn:held{alertname="NodeNotReady"} >= <<for_seconds>> or gjallarhorn:held{alertname="NodeNotReady"} and on(alert_id) (gjallarhorn:alert:open{alertname="NodeNotReady"} and <<fired>>)),"alert_id","/","cluster","node")
         or gjallarhorn:current{alertname="NodeNotReady"} and on(cluster,node) (quorum_kubernetes_node_ready)
   NodeRoleLabelWrong:
     set: essential
@@ -1123,7 +1136,7 @@ alerts:
         label_join(quorum_peer_up == 0
         and on(cluster,peer)
         max by(cluster,peer) (quorum_peer_up) == 1
-        or on(job,instance,cluster,peer) (quorum_peer_up == 0) and on(job,instance,cluster,peer) (gjallarhorn:current{alertname="PartialPartition"} >= <<for_seconds>> or gjallarhorn:current{alertname="PartialPartition"} and on(alert_id) (gjallarhorn:alert:open{alertname="PartialPartition"} and <<fired>>)),"alert_id","/","job","instance","cluster","peer")
+        or on(job,instance,cluster,peer) (quorum_peer_up == 0) and on(job,instance,cluster,peer) (gjallarhorn:held{alertname="PartialPartition"} >= <<for_seconds>> or gjallarhorn:held{alertname="PartialPartition"} and on(alert_id) (gjallarhorn:alert:open{alertname="PartialPartition"} and <<fired>>)),"alert_id","/","job","instance","cluster","peer")
         or gjallarhorn:current{alertname="PartialPartition"} and on(job,instance,cluster,peer) (quorum_peer_up)
   PiClockBelowRequested:
     set: optional
@@ -1156,6 +1169,10 @@ alerts:
     rules:
     - severity: warning
       wait: 900
+      observed: |-
+        label_join(rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+        or on(job,instance) (rpi_fan_expected == 0 and on(job,instance) gjallarhorn:held{alertname="PiFanGone"} < 23 * 3600) and on(job,instance) (gjallarhorn:held{alertname="PiFanGone"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiFanGone"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiFanGone"} and <<fired>>)),"alert_id","/","job","instance")
+        or gjallarhorn:current{alertname="PiFanGone"} and on(job,instance) (rpi_fan_expected == 1)
   PiFanStalled:
     set: optional
     file: pi
@@ -1185,7 +1202,7 @@ alerts:
       wait: 600
       observed: |-
         label_join(max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>
-        or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>> - 3) and on(job,instance) (gjallarhorn:current{alertname="PiHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiHot"} and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>> - 3) and on(job,instance) (gjallarhorn:held{alertname="PiHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiHot"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="PiHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
       annotations:
         condition: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>{{range printf `gjallarhorn:no_data{alertname="PiHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -1258,6 +1275,12 @@ alerts:
     rules:
     - severity: warning
       wait: 600
+      observed: |-
+        label_join(max by(job,instance,role,source) (gjallarhorn_source_up{role="pi"}) == 0
+        and
+        max by(job,instance,role,source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1
+        or on(job,instance,role,source) (gjallarhorn_source_up{role="pi"} == 0 and on(job,instance,source) gjallarhorn:held{alertname="PiSensorLost"} < 23 * 3600) and on(job,instance,role,source) (gjallarhorn:held{alertname="PiSensorLost"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiSensorLost"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSensorLost"} and <<fired>>)),"alert_id","/","job","instance","role","source")
+        or gjallarhorn:current{alertname="PiSensorLost"} and on(job,instance,role,source) (gjallarhorn_source_up{role="pi"} == 1)
   PiSoftTempLimit:
     set: optional
     file: pi
@@ -1268,7 +1291,7 @@ alerts:
       observed: |-
         label_join(rpi_throttle_active{condition="soft_temperature_limit"} == 1
         unless on(job,instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
-        or on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1) and on(job,instance) (gjallarhorn:current{alertname="PiSoftTempLimit"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiSoftTempLimit"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSoftTempLimit"} and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1) and on(job,instance) (gjallarhorn:held{alertname="PiSoftTempLimit"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiSoftTempLimit"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSoftTempLimit"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="PiSoftTempLimit"} and on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"})
   PiSupplyLow:
     set: optional
@@ -1290,7 +1313,7 @@ alerts:
       wait: 600
       observed: |-
         label_join(max_over_time(rpi_supply_volts[5m]) < <<volts>>
-        or on(job,instance) (rpi_supply_volts < <<volts>> + 0.05) and on(job,instance) (gjallarhorn:current{alertname="PiSupplyLow"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiSupplyLow"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSupplyLow"} and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance) (rpi_supply_volts < <<volts>> + 0.05) and on(job,instance) (gjallarhorn:held{alertname="PiSupplyLow"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiSupplyLow"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSupplyLow"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="PiSupplyLow"} and on(job,instance) (rpi_supply_volts)
       annotations:
         condition: max_over_time(rpi_supply_volts[5m]) < <<volts>>{{range printf `gjallarhorn:no_data{alertname="PiSupplyLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -1331,7 +1354,7 @@ alerts:
         label_join(max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
         >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>)
         or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-        >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>) - 3) and on(job,instance) (gjallarhorn:current{alertname="PiTooHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="PiTooHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiTooHot"} and <<fired>>)),"alert_id","/","job","instance")
+        >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * <<celsius_without_firmware>>) - 3) and on(job,instance) (gjallarhorn:held{alertname="PiTooHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiTooHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiTooHot"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="PiTooHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
   PiUnderVoltage:
     set: essential
@@ -1420,8 +1443,8 @@ alerts:
       wait: 0
       observed: |-
         label_join(max by(job,instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-        or on(job,instance) (last_over_time(gjallarhorn:alert:value{alertname="RouterDeadLetters"}[1d])
-        and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) (gjallarhorn:current{alertname="RouterDeadLetters"} >= <<for_seconds>> or gjallarhorn:current{alertname="RouterDeadLetters"} and on(alert_id) (gjallarhorn:alert:open{alertname="RouterDeadLetters"} and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance) (gjallarhorn:last{alertname="RouterDeadLetters"}
+        and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) (gjallarhorn:held{alertname="RouterDeadLetters"} >= <<for_seconds>> or gjallarhorn:held{alertname="RouterDeadLetters"} and on(alert_id) (gjallarhorn:alert:open{alertname="RouterDeadLetters"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="RouterDeadLetters"} and on(job,instance) (gjallarhorn_router_dead_letters_total
         and on(job,instance) gjallarhorn_router_dead_letters_total offset 15m)
   RouterDown:
@@ -1488,7 +1511,7 @@ alerts:
       observed: |-
         label_join(max by(job,instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0
         unless on(job) up{job=~"kubelet|apiserver"} == 1
-        or on(job,instance) (up == 0) and on(job,instance) (gjallarhorn:current{alertname="ScrapeFailing"} >= <<for_seconds>> or gjallarhorn:current{alertname="ScrapeFailing"} and on(alert_id) (gjallarhorn:alert:open{alertname="ScrapeFailing"} and <<fired>>)),"alert_id","/","job","instance")
+        or on(job,instance) (up == 0) and on(job,instance) (gjallarhorn:held{alertname="ScrapeFailing"} >= <<for_seconds>> or gjallarhorn:held{alertname="ScrapeFailing"} and on(alert_id) (gjallarhorn:alert:open{alertname="ScrapeFailing"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="ScrapeFailing"} and on(job,instance) (up)
       annotations:
         description: Prometheus has had no metrics from this target for <<for_words>>.
@@ -1514,7 +1537,7 @@ alerts:
         count by(cluster) (gjallarhorn:term:clusters) > 1
         or on(job,instance,cluster) (sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
         and on(job,instance) quorum_members
-        and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) (gjallarhorn:current{alertname="SeparateCluster"} >= <<for_seconds>> or gjallarhorn:current{alertname="SeparateCluster"} and on(alert_id) (gjallarhorn:alert:open{alertname="SeparateCluster"} and <<fired>>)),"alert_id","/","job","instance","cluster")
+        and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) (gjallarhorn:held{alertname="SeparateCluster"} >= <<for_seconds>> or gjallarhorn:held{alertname="SeparateCluster"} and on(alert_id) (gjallarhorn:alert:open{alertname="SeparateCluster"} and <<fired>>)),"alert_id","/","job","instance","cluster")
         or gjallarhorn:current{alertname="SeparateCluster"} and on(job,instance,cluster) (quorum_members and on(job,instance) quorum_own_member_info
         or quorum_worker_info
         or group by(cluster) (quorum_certificate_info))
@@ -1547,7 +1570,7 @@ alerts:
         * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
         * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
         unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartCableErrors"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartCableErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartCableErrors"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartCableErrors"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartCableErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartCableErrors"} and <<fired>>)),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartCableErrors"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) and on(job,instance,serial) smart_disk_info)
       annotations:
         condition: smart_disk_errors_new{kind="cable"} >= <<errors>>{{range printf `gjallarhorn:no_data{alertname="SmartCableErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -1563,7 +1586,7 @@ alerts:
         * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
         * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
         unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-        or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartDiskFailing"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartDiskFailing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartDiskFailing"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartDiskFailing"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartDiskFailing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartDiskFailing"} and <<fired>>)),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartDiskFailing"} and on(job,instance,serial) (smart_disk_failing == 0 and on(job,instance,serial) smart_disk_info)
   SmartDiskHot:
     set: essential
@@ -1599,7 +1622,7 @@ alerts:
         label_join((smart_disk_temperature_celsius > <<celsius>> or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on(job,instance,serial) smart_disk_info{medium="hdd"} or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
         * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
         or on(job,instance,serial) (smart_disk_temperature_celsius > <<celsius>> - 3
-        or smart_disk_temperature_celsius > <<hard_disk_celsius>> - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartDiskHot"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartDiskHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartDiskHot"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or smart_disk_temperature_celsius > <<hard_disk_celsius>> - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartDiskHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartDiskHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartDiskHot"} and <<fired>>)),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartDiskHot"} and on(job,instance,serial) (smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
       annotations:
         condition: smart_disk_temperature_celsius > <<celsius>> or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on (job, instance, serial) smart_disk_info{medium="hdd"}{{range printf `gjallarhorn:no_data{alertname="SmartDiskHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -1642,7 +1665,7 @@ alerts:
         * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
         * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
         unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:current{alertname="SmartErrorsGrowing"} >= <<for_seconds>> or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartErrorsGrowing"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartErrorsGrowing"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartErrorsGrowing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartErrorsGrowing"} and <<fired>>)),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
   SmartReadingOld:
     set: essential
@@ -1701,7 +1724,7 @@ alerts:
       wait: 60
       observed: |-
         label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
-        or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) (gjallarhorn:current{alertname="SourceBlocked",severity="critical"} >= <<for_seconds>> or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"} and <<fired>>)),"alert_id","/","job","instance","role","source")
+        or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) (gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="critical"} and on(alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="critical"} and <<fired>>)),"alert_id","/","job","instance","role","source")
         or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
         and on(job,instance,role,source,item) gjallarhorn_source_up)
       annotations:
@@ -1710,7 +1733,7 @@ alerts:
       wait: 60
       observed: |-
         label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
-        or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) (gjallarhorn:current{alertname="SourceBlocked",severity="warning"} >= <<for_seconds>> or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"} and <<fired>>)),"alert_id","/","job","instance","role","source")
+        or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) (gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= <<for_seconds>> or gjallarhorn:held{alertname="SourceBlocked",severity="warning"} and on(alert_id) (gjallarhorn:alert:open{alertname="SourceBlocked",severity="warning"} and <<fired>>)),"alert_id","/","job","instance","role","source")
         or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
         and on(job,instance,role,source,item) gjallarhorn_source_up)
       annotations:
@@ -1816,7 +1839,7 @@ alerts:
         and on(cluster)
         max by(cluster) (quorum_leader_confirmed) == 1
         unless on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"} and on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
-        or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) (gjallarhorn:current{alertname="StoreFrozen"} >= <<for_seconds>> or gjallarhorn:current{alertname="StoreFrozen"} and on(alert_id) (gjallarhorn:alert:open{alertname="StoreFrozen"} and <<fired>>)),"alert_id","/","cluster")
+        or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) (gjallarhorn:held{alertname="StoreFrozen"} >= <<for_seconds>> or gjallarhorn:held{alertname="StoreFrozen"} and on(alert_id) (gjallarhorn:alert:open{alertname="StoreFrozen"} and <<fired>>)),"alert_id","/","cluster")
         or (label_replace((gjallarhorn:current{alertname="StoreFrozen"} >= <<for_seconds>> or gjallarhorn:current{alertname="StoreFrozen"} and on(alert_id) (gjallarhorn:alert:open{alertname="StoreFrozen"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"}) and on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
   StoreGap:
     set: optional
@@ -1885,7 +1908,7 @@ alerts:
       observed: |-
         label_join(100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < <<percent>> / 100 and kubelet_volume_stats_available_bytes < <<gibibytes>> * 2^30)
         unless on(namespace,persistentvolumeclaim) (last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h]) or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
-        or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * <<percent>> / 100 and kubelet_volume_stats_available_bytes < 1.2 * <<gibibytes>> * 2^30)) and on(namespace,persistentvolumeclaim) (gjallarhorn:current{alertname="VolumeFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="VolumeFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="VolumeFull"} and <<fired>>)),"alert_id","/","namespace","persistentvolumeclaim")
+        or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * <<percent>> / 100 and kubelet_volume_stats_available_bytes < 1.2 * <<gibibytes>> * 2^30)) and on(namespace,persistentvolumeclaim) (gjallarhorn:held{alertname="VolumeFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="VolumeFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="VolumeFull"} and <<fired>>)),"alert_id","/","namespace","persistentvolumeclaim")
         or gjallarhorn:current{alertname="VolumeFull"} and on(namespace,persistentvolumeclaim) (kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
       annotations:
         condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < <<percent>>{{range printf `gjallarhorn:no_data{alertname="VolumeFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -1922,7 +1945,7 @@ alerts:
         unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
         unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
         unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-        or on(job,instance,cluster) (last_over_time(gjallarhorn:alert:value{alertname="VoterLagging"}[1d]) and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) (gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)),"alert_id","/","job","instance","cluster")
+        or on(job,instance,cluster) (gjallarhorn:last{alertname="VoterLagging"} and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) (gjallarhorn:held{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:held{alertname="VoterLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)),"alert_id","/","job","instance","cluster")
         or (label_replace((gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterLagging"}) and on(job,instance,cluster) ((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
         unless on(cluster) (count by(cluster) (group by(cluster,instance) (quorum_raft_last_index)) == 1 and count by(cluster) (group by(cluster,instance) (last_over_time(quorum_raft_last_index[1d]))) > 1))
       annotations:
@@ -1937,8 +1960,8 @@ alerts:
         label_join(max by(cluster) (quorum_members_online{role="standby"}) > 0
         and on(cluster)
         max by(cluster) (quorum_voters_online) < 3
-        or on(cluster) (last_over_time(gjallarhorn:alert:value{alertname="VoterNotPromoted"}[1d])
-        and on(cluster) max by(cluster) (quorum_voters_online) < 3) and on(cluster) (gjallarhorn:current{alertname="VoterNotPromoted"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterNotPromoted"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterNotPromoted"} and <<fired>>)),"alert_id","/","cluster")
+        or on(cluster) (gjallarhorn:last{alertname="VoterNotPromoted"}
+        and on(cluster) max by(cluster) (quorum_voters_online) < 3) and on(cluster) (gjallarhorn:held{alertname="VoterNotPromoted"} >= <<for_seconds>> or gjallarhorn:held{alertname="VoterNotPromoted"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterNotPromoted"} and <<fired>>)),"alert_id","/","cluster")
         or gjallarhorn:current{alertname="VoterNotPromoted"} and on(cluster) (quorum_voters_online and on(cluster) quorum_members_online)
   Watchdog:
     set: essential
@@ -1981,7 +2004,7 @@ alerts:
         label_join(gjallarhorn:term:websites == 0
         unless on()
         min(max by(layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
-        or on(target) (gjallarhorn:term:websites == 0) and on(target) (gjallarhorn:current{alertname="WebsiteDown"} >= <<for_seconds>> or gjallarhorn:current{alertname="WebsiteDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="WebsiteDown"} and <<fired>>)),"alert_id","/","target")
+        or on(target) (gjallarhorn:term:websites == 0) and on(target) (gjallarhorn:held{alertname="WebsiteDown"} >= <<for_seconds>> or gjallarhorn:held{alertname="WebsiteDown"} and on(alert_id) (gjallarhorn:alert:open{alertname="WebsiteDown"} and <<fired>>)),"alert_id","/","target")
         or gjallarhorn:current{alertname="WebsiteDown"} and on(target) (gjallarhorn:term:websites)
   ZfsDataErrors:
     set: essential
@@ -2028,7 +2051,7 @@ alerts:
         * on(job,instance,pool,vdev) group_left(state) (topk by(job,instance,pool,vdev) (1,zfs_vdev_state{state="degraded"} == 1) or on(job,instance,pool,vdev) max by(job,instance,pool,vdev) (zfs_vdev_state{state="online"} == 1))
         > 0
         or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-        * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDeviceErrors"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDeviceErrors"} and <<fired>>)))
+        * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) (gjallarhorn:held{alertname="ZfsDeviceErrors"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDeviceErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDeviceErrors"} and <<fired>>)))
         * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
         or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(job,instance,pool) zfs_vdev_errors_total
         and on(job,instance,pool) zfs_vdev_info
@@ -2060,7 +2083,7 @@ alerts:
         and on(pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= <<times>>
         or on(job,instance,pool,vdev) (zfs_vdev_slowdown_ratio
         * on(job,instance,pool,vdev) group_left(name,serial)
-        topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + <<times>>) / 2) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDiskLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskLagging"} and <<fired>>)))
+        topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + <<times>>) / 2) and on(job,instance,pool,vdev) (gjallarhorn:held{alertname="ZfsDiskLagging"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDiskLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskLagging"} and <<fired>>)))
         * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
         or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,alert_subject) (label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)") and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio < <<times>> unless on(alert_subject) vector(1))
         or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,pool,vdev,alert_subject) zfs_vdev_slowdown_ratio
@@ -2084,9 +2107,9 @@ alerts:
         - on(job,instance,pool,vdev) group_left()
         min by(job,instance,pool,vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
         > 0
-        or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (last_over_time(gjallarhorn:alert:value{alertname="ZfsDiskSlow"}[1d]))
+        or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (gjallarhorn:last{alertname="ZfsDiskSlow"})
         and on(job,instance,pool,vdev) (label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)") and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
-        and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsDiskSlow"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskSlow"} and <<fired>>)))
+        and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) (gjallarhorn:held{alertname="ZfsDiskSlow"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsDiskSlow"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsDiskSlow"} and <<fired>>)))
         * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
         or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(job,instance,pool) zfs_vdev_slow_ios_total
         and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
@@ -2115,7 +2138,7 @@ alerts:
       wait: 900
       observed: |-
         label_join(gjallarhorn:term:percent_full >= <<percent>>
-        or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 2) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolCapacity"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolCapacity"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 2) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolCapacity"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolCapacity"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolCapacity"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
       annotations:
         condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolCapacity",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -2133,7 +2156,7 @@ alerts:
       observed: |-
         label_join(zfs_pool_state{state="degraded"} == 1
         unless on(job,instance,pool) (min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-        or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolDegraded"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolDegraded"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolDegraded"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolDegraded"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolDegraded"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(job,instance,pool) (zfs_pool_state{state="degraded"} == 0
         unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
   ZfsPoolFillingUp:
@@ -2162,9 +2185,9 @@ alerts:
         label_join(ceil(gjallarhorn:term:low_0 / (quantile by(job,instance,pool) (1 / 3,gjallarhorn:term:growth) > 0)) <= <<days>>
         and count by(job,instance,pool) ((gjallarhorn:term:growth) * (<<days>> + 16) > on(job,instance,pool) group_left() gjallarhorn:term:low_0) == 4
         and on(job,instance,pool) zfs_pool_available_bytes
-        or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_4 - gjallarhorn:term:low_0) / 4 > 0)) <= <<days>> + 16
-        and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolFillingUp"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFillingUp"} and <<fired>>)),"alert_id","/","job","instance","pool")
-        or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_4)
+        or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= <<days>> + 16
+        and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFillingUp"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFillingUp"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
       annotations:
         condition: predict_linear(zfs_pool_available_bytes[4d], <<days>> * 86400) <= 0{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFillingUp",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   ZfsPoolFull:
@@ -2202,7 +2225,7 @@ alerts:
         label_join(gjallarhorn:term:percent_full >= <<percent>>
         and on(job,instance,pool)
         (zfs_pool_available_bytes + <<hours>> * 3600 * deriv(zfs_pool_available_bytes[6h]) or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128 * 2^30) - zfs_pool_allocated_bytes - <<hours>> * 3600 * deriv(zfs_pool_allocated_bytes[6h])) <= 0.001 * zfs_pool_size_bytes
-        or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFull"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 1) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFull"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolFull"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
       annotations:
         condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -2301,7 +2324,7 @@ alerts:
         (max by(job,instance,pool) (zfs_pool_state{state="transitioning"}) == 1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
         or
         max by(job,instance,pool) (min_over_time(zfs_pool_state{state="transitioning"}[<<opening_minutes>>m]) == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset <<opening_minutes>>m == 1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-        or on(job,instance,pool) (zfs_pool_state{state="transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:current{alertname="ZfsPoolUnavailable"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolUnavailable"} and <<fired>>)),"alert_id","/","job","instance","pool")
+        or on(job,instance,pool) (zfs_pool_state{state="transitioning"} == 1) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolUnavailable"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolUnavailable"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolUnavailable"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(job,instance,pool) (zfs_pool_state
         unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
   ZfsQuotaNearlyFull:
@@ -2330,7 +2353,7 @@ alerts:
         * on(job,instance,pool,dataset) group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset) (1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)") or zfs_dataset_claim_info{claim=""} * on(volume) group_left(namespace,persistentvolumeclaim) topk by(volume) (1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
         or on(job,instance,pool,dataset)
         gjallarhorn:term:percent_of_quota >= <<percent>>
-        or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= <<percent>> - 5) and on(job,instance,pool,dataset) (gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull"} and <<fired>>)),"alert_id","/","job","instance","pool","dataset")
+        or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= <<percent>> - 5) and on(job,instance,pool,dataset) (gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull"} and <<fired>>)),"alert_id","/","job","instance","pool","dataset")
         or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota)
       annotations:
         condition: 100 * zfs_dataset_quota_used_ratio >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsQuotaNearlyFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
@@ -2349,7 +2372,7 @@ alerts:
       wait: 0
       observed: |-
         label_join(min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
-        or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) (gjallarhorn:current{alertname="ZfsRedundancyExhausted"} >= <<for_seconds>> or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted"} and <<fired>>)),"alert_id","/","job","instance","pool","vdev")
+        or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) (gjallarhorn:held{alertname="ZfsRedundancyExhausted"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsRedundancyExhausted"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsRedundancyExhausted"} and <<fired>>)),"alert_id","/","job","instance","pool","vdev")
         or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
         or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool) (zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
         unless on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)

@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
+    labels:
+      alert_group: gjallarhorn-backup
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-backup
   - record: gjallarhorn:term:left_out
     expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"} or gjallarhorn_series_dropped{role="backup"} > 0 unless on(job,instance) backup_left_out_targets)
   - record: gjallarhorn:term:read
@@ -30,9 +43,9 @@ groups:
       label_join(time() - (backup_last_success_timestamp_seconds > 0)
       and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
       unless on(job,instance,target,item) backup_paused == 1
-      or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupOverdue"}[1d])
+      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupOverdue"}
       and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
-      unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
+      unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupOverdue"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
     labels:
@@ -52,7 +65,7 @@ groups:
       and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds
       unless on(job,instance,target,item) backup_paused == 1
-      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
+      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
     labels:
       alert_group: gjallarhorn-backup
@@ -62,8 +75,8 @@ groups:
     expr: |-
       label_join((backup_last_files == 0 or backup_last_size_bytes == 0)
       and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1
-      or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupEmpty"}[1d])
-      and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupEmpty"}
+      and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupEmpty"} and on(job,instance,target,item) ((backup_last_files or backup_last_size_bytes)
       and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1)
     labels:
@@ -81,8 +94,8 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(floor(100 * ((backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_files > 0) / (backup_usual_files > 0))) < 50
-      or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupShrunk"}[1d])
-      and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupShrunk"}
+      and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
     labels:
       alert_group: gjallarhorn-backup
@@ -100,7 +113,7 @@ groups:
     expr: |-
       label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
       and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-      or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(job,instance,target,item) (backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -128,7 +141,7 @@ groups:
       label_join(backup_last_success_timestamp_seconds == 0
       and on(job,instance,target,item) backup_lost_total > 0
       unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-      or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
     labels:
       alert_group: gjallarhorn-backup
@@ -139,7 +152,7 @@ groups:
       label_join(increase(backup_lost_total[1d]) > 0
       and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
       or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0
-      unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
+      unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(job,instance,target,item) (backup_lost_total
       and on(job,instance,target,item) backup_last_success_timestamp_seconds)
     labels:
@@ -197,9 +210,9 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-backup"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="removed"}[1ms])
@@ -215,22 +228,22 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
@@ -238,7 +251,7 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
     labels:
@@ -254,7 +267,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -262,7 +275,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup
   - alert: BackupOverdue
-    expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted{alertname="BackupOverdue"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -282,7 +295,7 @@ groups:
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
   - alert: BackupNeverSucceeded
-    expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted{alertname="BackupNeverSucceeded"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -318,7 +331,7 @@ groups:
         {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
         {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual | first | value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{. | first | value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
   - alert: BackupIncomplete
-    expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted{alertname="BackupIncomplete"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -370,7 +383,7 @@ groups:
         {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"} == 1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
         {{$labels.target}}: part {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, it had data before
   - alert: BackupScheduleRemoved
-    expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted{alertname="BackupScheduleRemoved"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -418,7 +431,7 @@ groups:
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value) | first | value)}} old{{else}}it never had a good backup{{end}}
   - alert: BackupLost
-    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted{alertname="BackupLost",severity="critical"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -434,7 +447,7 @@ groups:
       runbook_url: /runbooks/BackupLost
       summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} are GONE. Who deleted them?'
   - alert: BackupLost
-    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted{alertname="BackupLost",severity="warning"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -452,7 +465,7 @@ groups:
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{end}}
   - alert: BackupUnreadable
-    expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted{alertname="BackupUnreadable"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -468,7 +481,7 @@ groups:
         {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"} == 1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
         {{$labels.target}}: cannot see its backups ({{$state}}). Run gjallarhorn-exporter explain backup on {{stripPort $labels.instance}}
   - alert: BackupsLeftOut
-    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted{alertname="BackupsLeftOut"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -484,7 +497,7 @@ groups:
       runbook_url: /runbooks/BackupsLeftOut
       summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}} {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run gjallarhorn-exporter explain backup'
   - alert: BackupStoreUnavailable
-    expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted{alertname="BackupStoreUnavailable"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -506,15 +519,28 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-coverage"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
+    labels:
+      alert_group: gjallarhorn-backup-coverage
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup-coverage"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_data_state{state="dropped"} == 1
       unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:current{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
+      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
       or gjallarhorn:current{alertname="BackupDataDropped"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -523,7 +549,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_data_state{state="none"} == 1
-      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:current{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
+      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
       or gjallarhorn:current{alertname="BackupMissing"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -558,9 +584,9 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="removed"}[1ms])
@@ -576,22 +602,22 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
@@ -599,7 +625,7 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
     labels:
@@ -615,7 +641,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -623,7 +649,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-coverage
   - alert: BackupDataDropped
-    expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted{alertname="BackupDataDropped"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -639,7 +665,7 @@ groups:
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupMissing
-    expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted{alertname="BackupMissing"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -655,7 +681,7 @@ groups:
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupCoverageUnknown
-    expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted{alertname="BackupCoverageUnknown"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

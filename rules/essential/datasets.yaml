@@ -13,16 +13,31 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-datasets"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-datasets
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-datasets"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})
+    labels:
+      alert_group: gjallarhorn-datasets
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-datasets"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-datasets
   - record: gjallarhorn:term:percent_of_quota
     expr: floor(100 * max by(job,instance,pool,dataset) (zfs_dataset_quota_used_ratio{dataset=~".+/.+"} or zfs_dataset_quota_used_ratio{kind="refquota"}))
   - record: gjallarhorn:term:low_0
     expr: min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d]))
   - record: gjallarhorn:term:low_4
     expr: min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d))
+  - record: gjallarhorn:term:low_before
+    expr: gjallarhorn:term:low_4 or 0 * gjallarhorn:term:low_0 + on(job,pool) group_left() max by(job,pool) (gjallarhorn:term:low_4 unless on(job,instance) up)
   - record: gjallarhorn:term:growth
     expr: |-
       label_replace(min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - gjallarhorn:term:low_0,"day","0","","")
@@ -35,7 +50,7 @@ groups:
       * on(job,instance,pool,dataset) group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset) (1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)") or zfs_dataset_claim_info{claim=""} * on(volume) group_left(namespace,persistentvolumeclaim) topk by(volume) (1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
       or on(job,instance,pool,dataset)
       gjallarhorn:term:percent_of_quota >= 90
-      or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= 90 - 5) and on(job,instance,pool,dataset) gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
+      or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= 90 - 5) and on(job,instance,pool,dataset) gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
       or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota)
     labels:
       alert_group: gjallarhorn-datasets
@@ -73,9 +88,9 @@ groups:
       label_join(ceil(gjallarhorn:term:low_0 / (quantile by(job,instance,pool) (1 / 3,gjallarhorn:term:growth) > 0)) <= 14
       and count by(job,instance,pool) ((gjallarhorn:term:growth) * (14 + 16) > on(job,instance,pool) group_left() gjallarhorn:term:low_0) == 4
       and on(job,instance,pool) zfs_pool_available_bytes
-      or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_4 - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
-      and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_4)
+      or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
+      and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
+      or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
     labels:
       alert_group: gjallarhorn-datasets
       alertname: ZfsPoolFillingUp
@@ -100,9 +115,9 @@ groups:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datasets"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-datasets"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state="removed"}[1ms])
@@ -118,22 +133,22 @@ groups:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"},"alert_state","no_data","","")
@@ -141,7 +156,7 @@ groups:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}
     labels:
@@ -157,7 +172,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datasets"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -165,7 +180,7 @@ groups:
     labels:
       alert_group: gjallarhorn-datasets
   - alert: ZfsQuotaNearlyFull
-    expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"} and gjallarhorn:alert:lasted{alertname="ZfsQuotaNearlyFull"} >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -187,7 +202,7 @@ groups:
         {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
         {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}} {{if ge $value 100.0}}has used up its quota, writes fail{{else}}is at {{$value}} % of its quota{{end}}. {{if $labels.persistentvolumeclaim}}Make it larger{{else}}Free space or raise it{{end}}
   - alert: ZfsDatasetLocked
-    expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"} and gjallarhorn:alert:lasted{alertname="ZfsDatasetLocked"} >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -205,7 +220,7 @@ groups:
         {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
         {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
   - alert: ZfsDatasetUnmounted
-    expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted{alertname="ZfsDatasetUnmounted"} >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -221,7 +236,7 @@ groups:
         {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
         {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
   - alert: ZfsPoolReadOnly
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"} and gjallarhorn:alert:lasted{alertname="ZfsPoolReadOnly"} >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -235,7 +250,7 @@ groups:
       runbook_url: /runbooks/ZfsPoolReadOnly
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is imported read-only, all writes and snapshots fail'
   - alert: ZfsPoolFillingUp
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"} and gjallarhorn:alert:lasted{alertname="ZfsPoolFillingUp"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

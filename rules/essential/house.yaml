@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house"})
+    labels:
+      alert_group: gjallarhorn-house
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house
   - record: gjallarhorn:term:websites
     expr: max by(target) (house_probe_success{layer="web"} or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
   - record: gjallarhorn:term:certificate_days
@@ -89,7 +102,7 @@ groups:
       label_join(max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
       unless
       max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
-      or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() gjallarhorn:current{alertname="InternetDown"} >= 300,"alert_id","/")
+      or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
       or gjallarhorn:current{alertname="InternetDown"} and on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
     labels:
       alert_group: gjallarhorn-house
@@ -100,7 +113,7 @@ groups:
       label_join(max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
       and
       max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
-      or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() gjallarhorn:current{alertname="DnsDown"} >= 180,"alert_id","/")
+      or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
       or gjallarhorn:current{alertname="DnsDown"} and on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
     labels:
       alert_group: gjallarhorn-house
@@ -111,7 +124,7 @@ groups:
       label_join(gjallarhorn:term:websites == 0
       unless on()
       min(max by(layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
-      or on(target) (gjallarhorn:term:websites == 0) and on(target) gjallarhorn:current{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
+      or on(target) (gjallarhorn:term:websites == 0) and on(target) gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
       or gjallarhorn:current{alertname="WebsiteDown"} and on(target) (gjallarhorn:term:websites)
     labels:
       alert_group: gjallarhorn-house
@@ -148,9 +161,9 @@ groups:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-house"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-house"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state="removed"}[1ms])
@@ -166,22 +179,22 @@ groups:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"},"alert_state","no_data","","")
@@ -189,7 +202,7 @@ groups:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}
     labels:
@@ -205,7 +218,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -233,7 +246,7 @@ groups:
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}} has errors, it may be read-only now. Save its data and replace it
   - alert: EccNotReported
-    expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted{alertname="EccNotReported"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -247,7 +260,7 @@ groups:
       runbook_url: /runbooks/EccNotReported
       summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver'
   - alert: MainsLost
-    expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted{alertname="MainsLost"} >= 30
+    expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted >= 30
     labels:
       alert_group: ''
       alert_id: ''
@@ -277,7 +290,7 @@ groups:
       runbook_url: /runbooks/UpsBatteryLow
       summary: '{{or $labels.ups "UPS"}}: battery nearly empty, everything on it stops within minutes. Shut down now'
   - alert: UpsBatteryOld
-    expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted{alertname="UpsBatteryOld"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -291,7 +304,7 @@ groups:
       runbook_url: /runbooks/UpsBatteryOld
       summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops everything. Order a new one'
   - alert: UpsSilent
-    expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted{alertname="UpsSilent"} >= 300
+    expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -305,7 +318,7 @@ groups:
       runbook_url: /runbooks/UpsSilent
       summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable'
   - alert: GatewayDown
-    expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted{alertname="GatewayDown"} >= 180
+    expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted >= 180
     labels:
       alert_group: ''
       alert_id: ''
@@ -319,7 +332,7 @@ groups:
       runbook_url: /runbooks/GatewayDown
       summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
   - alert: InternetDown
-    expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted{alertname="InternetDown"} >= 300
+    expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -333,7 +346,7 @@ groups:
       runbook_url: /runbooks/InternetDown
       summary: 'home: no internet, nothing outside of the house answers. Check the modem, then call the provider'
   - alert: DnsDown
-    expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted{alertname="DnsDown"} >= 180
+    expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted >= 180
     labels:
       alert_group: ''
       alert_id: ''
@@ -347,7 +360,7 @@ groups:
       runbook_url: /runbooks/DnsDown
       summary: 'home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)'
   - alert: WebsiteDown
-    expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted{alertname="WebsiteDown"} >= 600
+    expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -361,7 +374,7 @@ groups:
       runbook_url: /runbooks/WebsiteDown
       summary: '{{$labels.target}}: website does not work, internet and DNS do. Check its pod and the ingress'
   - alert: WebsiteCertExpiring
-    expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted{alertname="WebsiteCertExpiring"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

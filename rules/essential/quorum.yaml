@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
+    labels:
+      alert_group: gjallarhorn-quorum
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-quorum"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-quorum
   - record: gjallarhorn:term:clusters
     expr: count by(cluster,fingerprint) (group by(cluster,fingerprint,instance) (quorum_certificate_info or last_over_time(quorum_certificate_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_certificate_info))) > 1
   - record: gjallarhorn:term:index_now
@@ -35,7 +48,7 @@ groups:
       count by(cluster) (gjallarhorn:term:clusters) > 1
       or on(job,instance,cluster) (sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
       and on(job,instance) quorum_members
-      and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) gjallarhorn:current{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
+      and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
       or gjallarhorn:current{alertname="SeparateCluster"} and on(job,instance,cluster) (quorum_members and on(job,instance) quorum_own_member_info
       or quorum_worker_info
       or group by(cluster) (quorum_certificate_info))
@@ -81,7 +94,7 @@ groups:
       and on(cluster) (max by(cluster) (sum by(cluster,instance) (max by(cluster,instance,role) (quorum_members))) >= 2 or quorum_worker_info)
       or on(cluster) (max by(cluster) (quorum_ha) == 0
       and on(cluster) max by(cluster) (quorum_voters) < 3
-      and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) gjallarhorn:current{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
+      and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="HaNotEnabled"} and on(cluster) (quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
     labels:
       alert_group: gjallarhorn-quorum
@@ -112,7 +125,7 @@ groups:
       label_join(label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
       and on(cluster,node) quorum_member_info{role!="voter"} == 1
       or on(cluster,node) (label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
-      and on(cluster,node) quorum_member_info) and on(cluster,node) gjallarhorn:current{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
+      and on(cluster,node) quorum_member_info) and on(cluster,node) gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
       or gjallarhorn:current{alertname="GhostMember"} and on(cluster,node) (quorum_peer_up and on(cluster,node) quorum_member_info)
     labels:
       alert_group: gjallarhorn-quorum
@@ -133,7 +146,7 @@ groups:
       unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
       unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
       unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-      or on(job,instance,cluster) (last_over_time(gjallarhorn:alert:value{alertname="VoterLagging"}[1d]) and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) gjallarhorn:current{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
+      or on(job,instance,cluster) (gjallarhorn:last{alertname="VoterLagging"} and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
       or (label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterLagging"}) and on(job,instance,cluster) ((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
       unless on(cluster) (count by(cluster) (group by(cluster,instance) (quorum_raft_last_index)) == 1 and count by(cluster) (group by(cluster,instance) (last_over_time(quorum_raft_last_index[1d]))) > 1))
     labels:
@@ -146,7 +159,7 @@ groups:
       and on(cluster)
       max by(cluster) (quorum_leader_confirmed) == 1
       unless on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"} and on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
-      or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) gjallarhorn:current{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
+      or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
       or (label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"}) and on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
     labels:
       alert_group: gjallarhorn-quorum
@@ -173,9 +186,9 @@ groups:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-quorum"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state="removed"}[1ms])
@@ -191,22 +204,22 @@ groups:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"},"alert_state","no_data","","")
@@ -214,7 +227,7 @@ groups:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}
     labels:
@@ -230,7 +243,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -238,7 +251,7 @@ groups:
     labels:
       alert_group: gjallarhorn-quorum
   - alert: SeparateCluster
-    expr: gjallarhorn:alert:value{alertname="SeparateCluster"} and gjallarhorn:alert:lasted{alertname="SeparateCluster"} >= 900
+    expr: gjallarhorn:alert:value{alertname="SeparateCluster"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -256,7 +269,7 @@ groups:
         {{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster of its own. Let it join, or give its cluster another name
         {{- else}}{{$value}} clusters have this name, one hides the faults of another. Give each its own{{end}}
   - alert: QuorumLost
-    expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted{alertname="QuorumLost"} >= 300
+    expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -274,7 +287,7 @@ groups:
         {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
         {{$causes:=query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
   - alert: EtcdAlarm
-    expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted{alertname="EtcdAlarm"} >= 60
+    expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -292,7 +305,7 @@ groups:
         {{$nodes:=query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
         {{$labels.cluster}}: etcd accepts no writes, {{if eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
   - alert: QuorumNoTolerance
-    expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted{alertname="QuorumNoTolerance"} >= 600
+    expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -311,7 +324,7 @@ groups:
         {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
         {{$full:=query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster) | sortByLabel "instance"}}{{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
   - alert: HaNotEnabled
-    expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted{alertname="HaNotEnabled"} >= 900
+    expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -327,7 +340,7 @@ groups:
         {{$why:=query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster) | sortByLabel "reason" -}}
         {{$members:=query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster) | first | value}} of {{$nodes | first | value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run gjallarhorn-exporter explain quorum{{end}}{{end}}
   - alert: HaStatusLies
-    expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted{alertname="HaStatusLies"} >= 600
+    expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -344,7 +357,7 @@ groups:
         {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
         {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q} == 1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
   - alert: VoterDown
-    expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted{alertname="VoterDown"} >= 600
+    expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -363,7 +376,7 @@ groups:
         {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
         {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1, sum by (reason) (increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m])) > 0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
   - alert: GhostMember
-    expr: gjallarhorn:alert:value{alertname="GhostMember"} and gjallarhorn:alert:lasted{alertname="GhostMember"} >= 720
+    expr: gjallarhorn:alert:value{alertname="GhostMember"} and gjallarhorn:alert:lasted >= 720
     labels:
       alert_group: ''
       alert_id: ''
@@ -379,7 +392,7 @@ groups:
         {{$labels.cluster}}: member {{$labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
         is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
   - alert: CertExpiring
-    expr: gjallarhorn:alert:value{alertname="CertExpiring"} and gjallarhorn:alert:lasted{alertname="CertExpiring"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="CertExpiring"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -399,7 +412,7 @@ groups:
         {{$nodes:=query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) -}}
         {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
   - alert: VoterLagging
-    expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted{alertname="VoterLagging"} >= 300
+    expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -417,7 +430,7 @@ groups:
         {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end -}}
         , it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
   - alert: StoreFrozen
-    expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted{alertname="StoreFrozen"} >= 60
+    expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''

@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-smart"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-smart
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-smart"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
+    labels:
+      alert_group: gjallarhorn-smart
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-smart"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-smart
   - record: gjallarhorn:term:placed_disks
     expr: |-
       smart_disk_info * on(instance,serial) group_left(pool,vdev) topk by(instance,serial) (1,group by(instance,serial,pool,vdev) (zfs_disk_info{serial!=""} or group by(instance,device,pool,vdev) (zfs_disk_info{slot=~".*-usb.*"}) * on(instance,device) group_left(serial) topk by(instance,device) (1,smart_disk_info)))
@@ -31,7 +44,7 @@ groups:
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
       unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) gjallarhorn:current{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
+      or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartDiskFailing"} and on(job,instance,serial) (smart_disk_failing == 0 and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -43,7 +56,7 @@ groups:
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
       unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) gjallarhorn:current{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
+      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -55,7 +68,7 @@ groups:
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
       unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) gjallarhorn:current{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
+      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartCableErrors"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -75,7 +88,7 @@ groups:
       label_join((smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on(job,instance,serial) smart_disk_info{medium="hdd"} or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       or on(job,instance,serial) (smart_disk_temperature_celsius > 70 - 3
-      or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) gjallarhorn:current{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
+      or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartDiskHot"} and on(job,instance,serial) (smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -109,9 +122,9 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-smart"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-smart"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state="removed"}[1ms])
@@ -127,22 +140,22 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"},"alert_state","no_data","","")
@@ -150,7 +163,7 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}
     labels:
@@ -166,7 +179,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-smart"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -248,7 +261,7 @@ groups:
       runbook_url: /runbooks/SmartDiskWorn
       summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} is {{$value}} % worn. Plan a new disk'
   - alert: SmartDiskHot
-    expr: gjallarhorn:alert:value{alertname="SmartDiskHot"} and gjallarhorn:alert:lasted{alertname="SmartDiskHot"} >= 1500
+    expr: gjallarhorn:alert:value{alertname="SmartDiskHot"} and gjallarhorn:alert:lasted >= 1500
     labels:
       alert_group: ''
       alert_id: ''
@@ -264,7 +277,7 @@ groups:
       runbook_url: /runbooks/SmartDiskHot
       summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust'
   - alert: SmartReadingOld
-    expr: gjallarhorn:alert:value{alertname="SmartReadingOld"} and gjallarhorn:alert:lasted{alertname="SmartReadingOld"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="SmartReadingOld"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

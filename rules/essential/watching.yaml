@@ -13,16 +13,29 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-watching"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-watching
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-watching"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching"})
+    labels:
+      alert_group: gjallarhorn-watching
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-watching"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-watching
   - record: gjallarhorn:check
     expr: |-
       label_join(up{job=~".*gjallarhorn-exporter.*"} == 0
       and on(job,instance)
       (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1 or on(job,instance) (last_over_time(quorum_voters[1d]) unless on(cluster) quorum_voters))
-      or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) gjallarhorn:current{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
+      or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="ExporterDown",severity="critical"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"})
     labels:
       alert_group: gjallarhorn-watching
@@ -38,7 +51,7 @@ groups:
       or
       absent(up{job=~".*gjallarhorn-exporter.*"})
       or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0
-      unless on(job,instance) ALERTS{alertname="ExporterDown",severity="critical"}) and on(job,instance) gjallarhorn:current{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
+      unless on(job,instance) ALERTS{alertname="ExporterDown",severity="critical"}) and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="ExporterDown",severity="warning"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
     labels:
       alert_group: gjallarhorn-watching
@@ -67,7 +80,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
-      or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:current{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
+      or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
       or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
       and on(job,instance,role,source,item) gjallarhorn_source_up)
     labels:
@@ -77,7 +90,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
-      or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:current{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
+      or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
       or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
       and on(job,instance,role,source,item) gjallarhorn_source_up)
     labels:
@@ -151,9 +164,9 @@ groups:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-watching"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-watching"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-watching"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-watching"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-watching",alert_state="removed"}[1ms])
@@ -169,22 +182,22 @@ groups:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-watching"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-watching"},"alert_state","no_data","","")
@@ -192,7 +205,7 @@ groups:
       alert_group: gjallarhorn-watching
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-watching"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}
     labels:
@@ -208,7 +221,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-watching",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -216,7 +229,7 @@ groups:
     labels:
       alert_group: gjallarhorn-watching
   - alert: ExporterDown
-    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"} and gjallarhorn:alert:lasted{alertname="ExporterDown",severity="critical"} >= 600
+    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -234,7 +247,7 @@ groups:
         {{if $labels.instance -}}
         {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml{{end}}
   - alert: ExporterDown
-    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"} and gjallarhorn:alert:lasted{alertname="ExporterDown",severity="warning"} >= 600
+    expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -252,7 +265,7 @@ groups:
         {{if $labels.instance -}}
         {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check prometheus.yml{{end}}
   - alert: RoleMissing
-    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted{alertname="RoleMissing",severity="critical"} >= 600
+    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -266,7 +279,7 @@ groups:
       runbook_url: /runbooks/RoleMissing
       summary: '{{stripPort $labels.instance}}: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs'
   - alert: RoleMissing
-    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted{alertname="RoleMissing",severity="warning"} >= 600
+    expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -280,7 +293,7 @@ groups:
       runbook_url: /runbooks/RoleMissing
       summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}} role any more. Run gjallarhorn-exporter discover'
   - alert: SourceBlocked
-    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="critical"} >= 60
+    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -294,7 +307,7 @@ groups:
       runbook_url: /runbooks/SourceBlocked
       summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration $value}}, a disk may be dead. Check dmesg -T'
   - alert: SourceBlocked
-    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"} and gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="warning"} >= 60
+    expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -308,7 +321,7 @@ groups:
       runbook_url: /runbooks/SourceBlocked
       summary: '{{stripPort $labels.instance}}: reading {{$labels.role}} {{$labels.source}} has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg -T'
   - alert: SourceStale
-    expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted{alertname="SourceStale"} >= 300
+    expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -324,7 +337,7 @@ groups:
         {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state" | first}}{{.Labels.state}}{{end}}){{end -}}
         . Run gjallarhorn-exporter explain {{$labels.role}}
   - alert: SourceLost
-    expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted{alertname="SourceLost"} >= 60
+    expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -338,7 +351,7 @@ groups:
       runbook_url: /runbooks/SourceLost
       summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}} {{$labels.source}} died. Check dmesg -T, then restart the exporter'
   - alert: SeriesLeftOut
-    expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"} and gjallarhorn:alert:lasted{alertname="SeriesLeftOut"} >= 900
+    expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -354,7 +367,7 @@ groups:
       runbook_url: /runbooks/SeriesLeftOut
       summary: '{{stripPort $labels.instance}}: {{printf "%.0f" $value}} {{$labels.role}} series left out, alerts may be missing. Run gjallarhorn-exporter explain {{$labels.role}}'
   - alert: RulesFailing
-    expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted{alertname="RulesFailing"} >= 300
+    expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -395,10 +408,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-router"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-router
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-router"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-router"})
+    labels:
+      alert_group: gjallarhorn-router
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-router"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-router
   - record: gjallarhorn:check
     expr: |-
       label_join(up{job=~".*gjallarhorn-router.*"} == 0,"alert_id","/","job","instance")
@@ -442,8 +468,8 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-      or on(job,instance) (last_over_time(gjallarhorn:alert:value{alertname="RouterDeadLetters"}[1d])
-      and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) gjallarhorn:current{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
+      or on(job,instance) (gjallarhorn:last{alertname="RouterDeadLetters"}
+      and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="RouterDeadLetters"} and on(job,instance) (gjallarhorn_router_dead_letters_total
       and on(job,instance) gjallarhorn_router_dead_letters_total offset 15m)
     labels:
@@ -467,9 +493,9 @@ groups:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-router"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-router"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-router"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-router"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-router"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-router",alert_state="removed"}[1ms])
@@ -485,22 +511,22 @@ groups:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-router"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-router"},"alert_state","no_data","","")
@@ -508,7 +534,7 @@ groups:
       alert_group: gjallarhorn-router
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-router"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}
     labels:
@@ -524,7 +550,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-router"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-router",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -532,7 +558,7 @@ groups:
     labels:
       alert_group: gjallarhorn-router
   - alert: RouterDown
-    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"} and gjallarhorn:alert:lasted{alertname="RouterDown",severity="critical"} >= 300
+    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -546,7 +572,7 @@ groups:
       runbook_url: /runbooks/RouterDown
       summary: '{{stripPort $labels.instance}}: alert router is not responding, no alert is delivered. Start gjallarhorn-router'
   - alert: RouterDown
-    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"} and gjallarhorn:alert:lasted{alertname="RouterDown",severity="warning"} >= 300
+    expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -560,7 +586,7 @@ groups:
       runbook_url: /runbooks/RouterDown
       summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check prometheus.yml'
   - alert: RouterOldestUndelivered
-    expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"} and gjallarhorn:alert:lasted{alertname="RouterOldestUndelivered"} >= 60
+    expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -574,7 +600,7 @@ groups:
       runbook_url: /runbooks/RouterOldestUndelivered
       summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has been waiting for {{humanizeDuration $value}}. Run gjallarhorn-router explain'
   - alert: RouterTargetDown
-    expr: gjallarhorn:alert:value{alertname="RouterTargetDown"} and gjallarhorn:alert:lasted{alertname="RouterTargetDown"} >= 60
+    expr: gjallarhorn:alert:value{alertname="RouterTargetDown"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -588,7 +614,7 @@ groups:
       runbook_url: /runbooks/RouterTargetDown
       summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages. Check its webhook address or password'
   - alert: RouterJournalDown
-    expr: gjallarhorn:alert:value{alertname="RouterJournalDown"} and gjallarhorn:alert:lasted{alertname="RouterJournalDown"} >= 60
+    expr: gjallarhorn:alert:value{alertname="RouterJournalDown"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''

@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
+    labels:
+      alert_group: gjallarhorn-zfs
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-zfs
   - record: gjallarhorn:term:percent_full
     expr: floor(100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes or zfs_pool_allocated_bytes / zfs_pool_size_bytes unless on(job,instance,pool) last_over_time(zfs_pool_available_bytes[1d])))
   - record: gjallarhorn:term:last_scrub
@@ -42,7 +55,7 @@ groups:
       (max by(job,instance,pool) (zfs_pool_state{state="transitioning"}) == 1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
       or
       max by(job,instance,pool) (min_over_time(zfs_pool_state{state="transitioning"}[10m]) == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset 10m == 1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-      or on(job,instance,pool) (zfs_pool_state{state="transitioning"} == 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (zfs_pool_state{state="transitioning"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(job,instance,pool) (zfs_pool_state
       unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
     labels:
@@ -76,7 +89,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
-      or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
+      or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
       or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
       or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool) (zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
       unless on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
@@ -88,7 +101,7 @@ groups:
     expr: |-
       label_join(zfs_pool_state{state="degraded"} == 1
       unless on(job,instance,pool) (min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-      or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning"} == 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(job,instance,pool) (zfs_pool_state{state="degraded"} == 0
       unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
     labels:
@@ -109,7 +122,7 @@ groups:
       * on(job,instance,pool,vdev) group_left(state) (topk by(job,instance,pool,vdev) (1,zfs_vdev_state{state="degraded"} == 1) or on(job,instance,pool,vdev) max by(job,instance,pool,vdev) (zfs_vdev_state{state="online"} == 1))
       > 0
       or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"}))
-      * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDeviceErrors"} >= 120)
+      * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)
       * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
       or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(job,instance,pool) zfs_vdev_errors_total
       and on(job,instance,pool) zfs_vdev_info
@@ -123,9 +136,9 @@ groups:
       - on(job,instance,pool,vdev) group_left()
       min by(job,instance,pool,vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
       > 0
-      or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (last_over_time(gjallarhorn:alert:value{alertname="ZfsDiskSlow"}[1d]))
+      or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (gjallarhorn:last{alertname="ZfsDiskSlow"})
       and on(job,instance,pool,vdev) (label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)") and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
-      and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDiskSlow"})
+      and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskSlow"})
       * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
       or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(job,instance,pool) zfs_vdev_slow_ios_total
       and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
@@ -173,7 +186,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(gjallarhorn:term:percent_full >= 90
-      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 90 - 2) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 90 - 2) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
     labels:
       alert_group: gjallarhorn-zfs
@@ -184,7 +197,7 @@ groups:
       label_join(gjallarhorn:term:percent_full >= 95
       and on(job,instance,pool)
       (zfs_pool_available_bytes + 12 * 3600 * deriv(zfs_pool_available_bytes[6h]) or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128 * 2^30) - zfs_pool_allocated_bytes - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])) <= 0.001 * zfs_pool_size_bytes
-      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 95 - 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 95 - 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolFull"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
     labels:
       alert_group: gjallarhorn-zfs
@@ -212,9 +225,9 @@ groups:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-zfs"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="removed"}[1ms])
@@ -230,22 +243,22 @@ groups:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"},"alert_state","no_data","","")
@@ -253,7 +266,7 @@ groups:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}
     labels:
@@ -269,7 +282,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -313,7 +326,7 @@ groups:
         {{stripPort $labels.instance}}: pool {{$labels.pool}} cannot be opened, its data is unavailable{{range query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q} == 1)` $labels.instance $labels.pool) -}}
         . {{.Value}} {{if eq .Value 1.0}}disk is{{else}}disks are{{end}} missing{{else}}. Check cables and power{{end}}
   - alert: ZfsPoolStalled
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"} and gjallarhorn:alert:lasted{alertname="ZfsPoolStalled"} >= 60
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
@@ -327,7 +340,7 @@ groups:
       runbook_url: /runbooks/ZfsPoolStalled
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not responding, write stuck for {{humanizeDuration $value}}. Check cable and controller'
   - alert: ZfsPoolMissing
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"} and gjallarhorn:alert:lasted{alertname="ZfsPoolMissing"} >= 300
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -375,7 +388,7 @@ groups:
         {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
   - alert: ZfsPoolDegraded
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted{alertname="ZfsPoolDegraded"} >= 15
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted >= 15
     labels:
       alert_group: ''
       alert_id: ''
@@ -409,7 +422,7 @@ groups:
       runbook_url: /runbooks/ZfsDataErrors
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has damaged files ({{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}). Restore them from a backup'
   - alert: ZfsDeviceErrors
-    expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted{alertname="ZfsDeviceErrors"} >= 120
+    expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
@@ -453,7 +466,7 @@ groups:
         {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
   - alert: ZfsSpareFailed
-    expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted{alertname="ZfsSpareFailed"} >= 300
+    expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -475,7 +488,7 @@ groups:
         {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
   - alert: ZfsResilverStalled
-    expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted{alertname="ZfsResilverStalled"} >= 10800
+    expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted >= 10800
     labels:
       alert_group: ''
       alert_id: ''
@@ -489,7 +502,7 @@ groups:
       runbook_url: /runbooks/ZfsResilverStalled
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered anything for 3 hours. Check dmesg -T'
   - alert: ZfsScrubOverdue
-    expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"} and gjallarhorn:alert:lasted{alertname="ZfsScrubOverdue"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -505,7 +518,7 @@ groups:
       runbook_url: /runbooks/ZfsScrubOverdue
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for {{$value}} days. Run zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
   - alert: ZfsPoolCapacity
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"} and gjallarhorn:alert:lasted{alertname="ZfsPoolCapacity"} >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -519,7 +532,7 @@ groups:
       runbook_url: /runbooks/ZfsPoolCapacity
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. Delete old snapshots or add disks'
   - alert: ZfsPoolFull
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted{alertname="ZfsPoolFull"} >= 300
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''

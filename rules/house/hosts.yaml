@@ -13,14 +13,27 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-hosts"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-hosts
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
+    labels:
+      alert_group: gjallarhorn-house-hosts
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house-hosts"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:check
     expr: |-
       label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20
-      or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - 90 / 100)) < 1.1 * 20) and on(job,instance,device) gjallarhorn:current{alertname="HostDiskFilling"} >= 3600)
+      or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - 90 / 100)) < 1.1 * 20) and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)
       * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
       or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
       or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
@@ -89,7 +102,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join((max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5)
-      or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3)) and on(job,instance,chip) gjallarhorn:current{alertname="HostTooHot"} >= 600)
+      or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3)) and on(job,instance,chip) gjallarhorn:held{alertname="HostTooHot"} >= 600)
       * on(job,instance,chip) group_left(alert_subject) topk by(job,instance,chip) (1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,"alert_id","/","job","instance","chip")
       or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") and on(job,instance,chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
       or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,chip,alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
@@ -116,7 +129,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 < (max by(job,instance,device) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,alert_subject) group_left() max by(job,instance,alert_subject) (max_over_time((label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,device) group_left() max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))[7d:15m]))) or max by(job,instance,device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))) / 125000)
+      label_join((max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 < (max by(job,instance,device) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,alert_subject) group_left() max by(job,instance,alert_subject) (max_over_time((label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,device) group_left() max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))[7d:15m]))) or max by(job,instance,device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))) / 125000
+      or on(job,instance,device) (max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 <= max by(job,instance,device) (gjallarhorn:last{alertname="HostLinkSlow"} and gjallarhorn:held{alertname="HostLinkSlow"} < 6 * 86400)) and on(job,instance,device) gjallarhorn:held{alertname="HostLinkSlow"} >= 900)
       * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") or 0 * max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)) ^ 0,"alert_id","/","job","instance","device")
       or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,alert_subject) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") and on(job,instance,device) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))
       or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,device,alert_subject) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)
@@ -145,9 +159,9 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="removed"}[1ms])
@@ -163,22 +177,22 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
@@ -186,7 +200,7 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}
     labels:
@@ -202,7 +216,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -210,7 +224,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-hosts
   - alert: HostDiskFilling
-    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted{alertname="HostDiskFilling"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -230,7 +244,7 @@ groups:
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than 90% full, {{printf "%.1f" $value}} GiB left. See what is large with du
   - alert: HostInodesLow
-    expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted{alertname="HostInodesLow"} >= 1800
+    expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -262,7 +276,7 @@ groups:
       runbook_url: /runbooks/HostRebootLoop
       summary: '{{stripPort $labels.instance}}: rebooted {{$value}} times within an hour. Check its power supply, then its log'
   - alert: HostMemoryLow
-    expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted{alertname="HostMemoryLow"} >= 900
+    expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -276,7 +290,7 @@ groups:
       runbook_url: /runbooks/HostMemoryLow
       summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory left, the kernel kills programs next. Run top -o %MEM'
   - alert: HostOutOfMemory
-    expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted{alertname="HostOutOfMemory"} >= 120
+    expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
@@ -318,7 +332,7 @@ groups:
       runbook_url: /runbooks/EccCorrected
       summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within a day, a module starts to fail. Reseat it'
   - alert: HostTooHot
-    expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted{alertname="HostTooHot"} >= 600
+    expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -336,7 +350,7 @@ groups:
         {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
   - alert: HostClockNotSynced
-    expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted{alertname="HostClockNotSynced"} >= 900
+    expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -350,7 +364,7 @@ groups:
       runbook_url: /runbooks/HostClockNotSynced
       summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and certificates fail when it is wrong. Run timedatectl'
   - alert: HostUnitFailed
-    expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted{alertname="HostUnitFailed"} >= 600
+    expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -364,7 +378,7 @@ groups:
       runbook_url: /runbooks/HostUnitFailed
       summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not run. See systemctl status {{$labels.name}}'
   - alert: HostLinkSlow
-    expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted{alertname="HostLinkSlow"} >= 900
+    expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''

@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-kubernetes"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
+    labels:
+      alert_group: gjallarhorn-house-kubernetes
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house-kubernetes"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(instance) (label_replace(max by(node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on(node) kube_node_spec_unschedulable == 1,"instance","$1","node","(.+)")),"alert_id","/","instance")
@@ -66,7 +79,7 @@ groups:
     expr: |-
       label_join(100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 5 / 100 and kubelet_volume_stats_available_bytes < 10 * 2^30)
       unless on(namespace,persistentvolumeclaim) (last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h]) or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
-      or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * 5 / 100 and kubelet_volume_stats_available_bytes < 1.2 * 10 * 2^30)) and on(namespace,persistentvolumeclaim) gjallarhorn:current{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
+      or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * 5 / 100 and kubelet_volume_stats_available_bytes < 1.2 * 10 * 2^30)) and on(namespace,persistentvolumeclaim) gjallarhorn:held{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
       or gjallarhorn:current{alertname="VolumeFull"} and on(namespace,persistentvolumeclaim) (kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -114,9 +127,9 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="removed"}[1ms])
@@ -132,22 +145,22 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
@@ -155,7 +168,7 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}
     labels:
@@ -171,7 +184,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -179,7 +192,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - alert: KubeNodeDown
-    expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted{alertname="KubeNodeDown"} >= 600
+    expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -193,7 +206,7 @@ groups:
       runbook_url: /runbooks/KubeNodeDown
       summary: '{{$labels.instance}}: Kubernetes has lost this node, its pods do not run. Check power and network'
   - alert: KubeNodeEvicting
-    expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted{alertname="KubeNodeEvicting"} >= 600
+    expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -207,7 +220,7 @@ groups:
       runbook_url: /runbooks/KubeNodeEvicting
       summary: '{{$labels.instance}}: Kubernetes stops pods on this node, because its {{if eq $labels.condition "DiskPressure"}}disk is full. Delete files{{else}}memory is full. Move an app away{{end}}'
   - alert: AppDown
-    expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted{alertname="AppDown"} >= 900
+    expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -223,7 +236,7 @@ groups:
         {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
         . Run kubectl -n {{$labels.namespace}} get pods
   - alert: AppUpdateFailed
-    expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted{alertname="AppUpdateFailed"} >= 600
+    expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -253,7 +266,7 @@ groups:
       runbook_url: /runbooks/AppOutOfMemory
       summary: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" "" $labels.pod}}: was killed, it needs more memory than its limit. Raise the limit'
   - alert: VolumeFull
-    expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted{alertname="VolumeFull"} >= 300
+    expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -267,7 +280,7 @@ groups:
       runbook_url: /runbooks/VolumeFull
       summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is almost full ({{printf "%.0f" $value}}% left), its app stops next. Make it larger'
   - alert: CronJobFailing
-    expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted{alertname="CronJobFailing"} >= 21600
+    expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted >= 21600
     labels:
       alert_group: ''
       alert_id: ''
@@ -283,7 +296,7 @@ groups:
         {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time() - max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q})) / 3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
         . Run kubectl -n {{$labels.namespace}} get jobs
   - alert: ClusterDnsFailing
-    expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted{alertname="ClusterDnsFailing"} >= 600
+    expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''

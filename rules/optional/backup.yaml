@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-optional"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
+    labels:
+      alert_group: gjallarhorn-backup-optional
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup-optional"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:check
     expr: |-
       label_join(time() - backup_running_since_timestamp_seconds
@@ -52,9 +65,10 @@ groups:
     expr: |-
       label_join(backup_free_bytes
       < on(job,instance,target) group_left()
-      0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d)),"alert_id","/","job","instance","target")
+      0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d))
+      or on(job,instance,target) (backup_free_bytes < on(job,instance,target) group_left() 0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d) or on(job,instance,target) 0 * backup_free_bytes + on(job,target) group_left() max by(job,target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on(job,instance) up))) and on(job,instance,target) gjallarhorn:held{alertname="BackupSpaceLow"} >= 21600,"alert_id","/","job","instance","target")
       or gjallarhorn:current{alertname="BackupSpaceLow"} and on(job,instance,target) (backup_free_bytes
-      and on(job,instance,target) last_over_time(backup_free_bytes[1h] offset 7d))
+      and on(job,instance,target) max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d) or on(job,instance,target) 0 * backup_free_bytes + on(job,target) group_left() max by(job,target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on(job,instance) up)))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupSpaceLow
@@ -125,9 +139,9 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="removed"}[1ms])
@@ -143,22 +157,22 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
@@ -166,7 +180,7 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}
     labels:
@@ -182,7 +196,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-optional"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -190,7 +204,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-optional
   - alert: BackupTakesTooLong
-    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"} and gjallarhorn:alert:lasted{alertname="BackupTakesTooLong"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -206,7 +220,7 @@ groups:
         {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end -}}
         {{$labels.target}}: backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} running for {{template "span" $value}}{{range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)}}, usually {{template "span" .Value}}{{end}}. Is it stuck?
   - alert: BackupInFuture
-    expr: gjallarhorn:alert:value{alertname="BackupInFuture"} and gjallarhorn:alert:lasted{alertname="BackupInFuture"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupInFuture"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -222,7 +236,7 @@ groups:
         {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end -}}
         {{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is dated {{template "span" $value}} ahead. Check the clocks
   - alert: BackupStaleLock
-    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"} and gjallarhorn:alert:lasted{alertname="BackupStaleLock"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -240,7 +254,7 @@ groups:
         {{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         {{$value}} interrupted zfs receive, the next replication may fail. Resume or abort it{{else}}{{$value}} stale {{if eq $value 1.0}}lock stops{{else}}locks stop{{end}} the next backup or its clean-up. Run restic unlock{{end}}
   - alert: BackupSpaceLow
-    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"} and gjallarhorn:alert:lasted{alertname="BackupSpaceLow"} >= 21600
+    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"} and gjallarhorn:alert:lasted >= 21600
     labels:
       alert_group: ''
       alert_id: ''
@@ -282,7 +296,7 @@ groups:
       runbook_url: /runbooks/BackupVerifyOverdue
       summary: '{{$labels.target}}: backups were last verified {{$value}} days ago. Verify them again'
   - alert: BackupDamaged
-    expr: gjallarhorn:alert:value{alertname="BackupDamaged"} and gjallarhorn:alert:lasted{alertname="BackupDamaged"} >= 1800
+    expr: gjallarhorn:alert:value{alertname="BackupDamaged"} and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
@@ -296,7 +310,7 @@ groups:
       runbook_url: /runbooks/BackupDamaged
       summary: '{{$labels.target}}: {{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing. Run restic check'
   - alert: BackupWatchedTwice
-    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted{alertname="BackupWatchedTwice"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -310,7 +324,7 @@ groups:
       runbook_url: /runbooks/BackupWatchedTwice
       summary: '{{$labels.kind}}: {{$value}} exporters report the same backups, so each alert is sent {{$value}} times. Keep one'
   - alert: BackupCopiesMissing
-    expr: gjallarhorn:alert:value{alertname="BackupCopiesMissing"} and gjallarhorn:alert:lasted{alertname="BackupCopiesMissing"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupCopiesMissing"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''

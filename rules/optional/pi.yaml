@@ -13,10 +13,23 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-pi-optional"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})
+    labels:
+      alert_group: gjallarhorn-pi-optional
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-pi-optional"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:check
     expr: |-
       label_join(rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1
@@ -38,7 +51,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75
-      or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75 - 3) and on(job,instance) gjallarhorn:current{alertname="PiHot"} >= 600,"alert_id","/","job","instance")
+      or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75 - 3) and on(job,instance) gjallarhorn:held{alertname="PiHot"} >= 600,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -48,7 +61,7 @@ groups:
     expr: |-
       label_join(rpi_throttle_active{condition="soft_temperature_limit"} == 1
       unless on(job,instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
-      or on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1) and on(job,instance) gjallarhorn:current{alertname="PiSoftTempLimit"} >= 900,"alert_id","/","job","instance")
+      or on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1) and on(job,instance) gjallarhorn:held{alertname="PiSoftTempLimit"} >= 900,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiSoftTempLimit"} and on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"})
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -64,7 +77,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1,"alert_id","/","job","instance")
+      label_join(rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+      or on(job,instance) (rpi_fan_expected == 0 and on(job,instance) gjallarhorn:held{alertname="PiFanGone"} < 23 * 3600) and on(job,instance) gjallarhorn:held{alertname="PiFanGone"} >= 900,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiFanGone"} and on(job,instance) (rpi_fan_expected == 1)
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -73,7 +87,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max_over_time(rpi_supply_volts[5m]) < 4.8
-      or on(job,instance) (rpi_supply_volts < 4.8 + 0.05) and on(job,instance) gjallarhorn:current{alertname="PiSupplyLow"} >= 600,"alert_id","/","job","instance")
+      or on(job,instance) (rpi_supply_volts < 4.8 + 0.05) and on(job,instance) gjallarhorn:held{alertname="PiSupplyLow"} >= 600,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiSupplyLow"} and on(job,instance) (rpi_supply_volts)
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -109,7 +123,8 @@ groups:
     expr: |-
       label_join(max by(job,instance,role,source) (gjallarhorn_source_up{role="pi"}) == 0
       and
-      max by(job,instance,role,source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1,"alert_id","/","job","instance","role","source")
+      max by(job,instance,role,source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1
+      or on(job,instance,role,source) (gjallarhorn_source_up{role="pi"} == 0 and on(job,instance,source) gjallarhorn:held{alertname="PiSensorLost"} < 23 * 3600) and on(job,instance,role,source) gjallarhorn:held{alertname="PiSensorLost"} >= 600,"alert_id","/","job","instance","role","source")
       or gjallarhorn:current{alertname="PiSensorLost"} and on(job,instance,role,source) (gjallarhorn_source_up{role="pi"} == 1)
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -145,9 +160,9 @@ groups:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state="removed"}[1ms])
@@ -163,22 +178,22 @@ groups:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"},"alert_state","no_data","","")
@@ -186,7 +201,7 @@ groups:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}
     labels:
@@ -202,7 +217,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi-optional"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -210,7 +225,7 @@ groups:
     labels:
       alert_group: gjallarhorn-pi-optional
   - alert: PiUnderVoltageSinceBoot
-    expr: gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"} and gjallarhorn:alert:lasted{alertname="PiUnderVoltageSinceBoot"} >= 300
+    expr: gjallarhorn:alert:value{alertname="PiUnderVoltageSinceBoot"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -224,7 +239,7 @@ groups:
       runbook_url: /runbooks/PiUnderVoltageSinceBoot
       summary: '{{stripPort $labels.instance}}: voltage dropped at least once since boot, before the exporter started. Check the cable'
   - alert: PiClockBelowRequested
-    expr: gjallarhorn:alert:value{alertname="PiClockBelowRequested"} and gjallarhorn:alert:lasted{alertname="PiClockBelowRequested"} >= 300
+    expr: gjallarhorn:alert:value{alertname="PiClockBelowRequested"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -238,7 +253,7 @@ groups:
       runbook_url: /runbooks/PiClockBelowRequested
       summary: '{{stripPort $labels.instance}}: CPU runs at {{$value}} % of the clock speed that Linux asked for. Check heat and power'
   - alert: PiHot
-    expr: gjallarhorn:alert:value{alertname="PiHot"} and gjallarhorn:alert:lasted{alertname="PiHot"} >= 600
+    expr: gjallarhorn:alert:value{alertname="PiHot"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -252,7 +267,7 @@ groups:
       runbook_url: /runbooks/PiHot
       summary: '{{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C for 10 min, throttles from 80 °C. Check fan and dust'
   - alert: PiSoftTempLimit
-    expr: gjallarhorn:alert:value{alertname="PiSoftTempLimit"} and gjallarhorn:alert:lasted{alertname="PiSoftTempLimit"} >= 900
+    expr: gjallarhorn:alert:value{alertname="PiSoftTempLimit"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -266,7 +281,7 @@ groups:
       runbook_url: /runbooks/PiSoftTempLimit
       summary: '{{stripPort $labels.instance}}: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the board'
   - alert: PiFanStalled
-    expr: gjallarhorn:alert:value{alertname="PiFanStalled"} and gjallarhorn:alert:lasted{alertname="PiFanStalled"} >= 300
+    expr: gjallarhorn:alert:value{alertname="PiFanStalled"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -280,7 +295,7 @@ groups:
       runbook_url: /runbooks/PiFanStalled
       summary: '{{stripPort $labels.instance}}: fan {{$labels.fan}} is not spinning and the CPU gets warmer. Check its plug'
   - alert: PiFanGone
-    expr: gjallarhorn:alert:value{alertname="PiFanGone"} and gjallarhorn:alert:lasted{alertname="PiFanGone"} >= 900
+    expr: gjallarhorn:alert:value{alertname="PiFanGone"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -294,7 +309,7 @@ groups:
       runbook_url: /runbooks/PiFanGone
       summary: '{{stripPort $labels.instance}}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot'
   - alert: PiSupplyLow
-    expr: gjallarhorn:alert:value{alertname="PiSupplyLow"} and gjallarhorn:alert:lasted{alertname="PiSupplyLow"} >= 600
+    expr: gjallarhorn:alert:value{alertname="PiSupplyLow"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -308,7 +323,7 @@ groups:
       runbook_url: /runbooks/PiSupplyLow
       summary: '{{stripPort $labels.instance}}: power supply at {{printf "%.2f" $value}} V, the CPU slows down at 4.63 V. Check the cable'
   - alert: PiPsuWeak
-    expr: gjallarhorn:alert:value{alertname="PiPsuWeak"} and gjallarhorn:alert:lasted{alertname="PiPsuWeak"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="PiPsuWeak"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -336,7 +351,7 @@ groups:
       runbook_url: /runbooks/PiResetByPower
       summary: '{{stripPort $labels.instance}}: reset by {{reReplaceAll "_" "-" $labels.cause}}. {{if eq $labels.cause "over_temperature"}}Check fan and dust{{else}}Check cable and power supply{{end}}'
   - alert: PiRtcCellLow
-    expr: gjallarhorn:alert:value{alertname="PiRtcCellLow"} and gjallarhorn:alert:lasted{alertname="PiRtcCellLow"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="PiRtcCellLow"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -350,7 +365,7 @@ groups:
       runbook_url: /runbooks/PiRtcCellLow
       summary: '{{stripPort $labels.instance}}: clock battery at {{printf "%.1f" $value}} V, the time is lost without power. Replace it'
   - alert: PiSensorLost
-    expr: gjallarhorn:alert:value{alertname="PiSensorLost"} and gjallarhorn:alert:lasted{alertname="PiSensorLost"} >= 600
+    expr: gjallarhorn:alert:value{alertname="PiSensorLost"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -364,7 +379,7 @@ groups:
       runbook_url: /runbooks/PiSensorLost
       summary: '{{stripPort $labels.instance}}: {{$labels.source}} cannot be read any more. Run gjallarhorn-exporter explain pi'
   - alert: PiSamplerStale
-    expr: gjallarhorn:alert:value{alertname="PiSamplerStale"} and gjallarhorn:alert:lasted{alertname="PiSamplerStale"} >= 60
+    expr: gjallarhorn:alert:value{alertname="PiSamplerStale"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''

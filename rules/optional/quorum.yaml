@@ -13,17 +13,30 @@ groups:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum-optional"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})
+    labels:
+      alert_group: gjallarhorn-quorum-optional
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-quorum-optional"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(cluster) (quorum_members_online{role="standby"}) > 0
       and on(cluster)
       max by(cluster) (quorum_voters_online) < 3
-      or on(cluster) (last_over_time(gjallarhorn:alert:value{alertname="VoterNotPromoted"}[1d])
-      and on(cluster) max by(cluster) (quorum_voters_online) < 3) and on(cluster) gjallarhorn:current{alertname="VoterNotPromoted"} >= 180,"alert_id","/","cluster")
+      or on(cluster) (gjallarhorn:last{alertname="VoterNotPromoted"}
+      and on(cluster) max by(cluster) (quorum_voters_online) < 3) and on(cluster) gjallarhorn:held{alertname="VoterNotPromoted"} >= 180,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="VoterNotPromoted"} and on(cluster) (quorum_voters_online and on(cluster) quorum_members_online)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -53,7 +66,7 @@ groups:
       label_join(quorum_peer_up == 0
       and on(cluster,peer)
       max by(cluster,peer) (quorum_peer_up) == 1
-      or on(job,instance,cluster,peer) (quorum_peer_up == 0) and on(job,instance,cluster,peer) gjallarhorn:current{alertname="PartialPartition"} >= 120,"alert_id","/","job","instance","cluster","peer")
+      or on(job,instance,cluster,peer) (quorum_peer_up == 0) and on(job,instance,cluster,peer) gjallarhorn:held{alertname="PartialPartition"} >= 120,"alert_id","/","job","instance","cluster","peer")
       or gjallarhorn:current{alertname="PartialPartition"} and on(job,instance,cluster,peer) (quorum_peer_up)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -168,9 +181,9 @@ groups:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state="removed"}[1ms])
@@ -186,22 +199,22 @@ groups:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"},"alert_state","no_data","","")
@@ -209,7 +222,7 @@ groups:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}
     labels:
@@ -225,7 +238,7 @@ groups:
   - record: gjallarhorn:evidence
     expr: |-
       label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum-optional"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})) ^ 0)
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
@@ -233,7 +246,7 @@ groups:
     labels:
       alert_group: gjallarhorn-quorum-optional
   - alert: VoterNotPromoted
-    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"} and gjallarhorn:alert:lasted{alertname="VoterNotPromoted"} >= 180
+    expr: gjallarhorn:alert:value{alertname="VoterNotPromoted"} and gjallarhorn:alert:lasted >= 180
     labels:
       alert_group: ''
       alert_id: ''
@@ -261,7 +274,7 @@ groups:
       runbook_url: /runbooks/LeaderFlapping
       summary: '{{$labels.cluster}}: {{$value}} leader elections in 15 min, each stops all writes for seconds. Check disks and load'
   - alert: SplitView
-    expr: gjallarhorn:alert:value{alertname="SplitView"} and gjallarhorn:alert:lasted{alertname="SplitView"} >= 30
+    expr: gjallarhorn:alert:value{alertname="SplitView"} and gjallarhorn:alert:lasted >= 30
     labels:
       alert_group: ''
       alert_id: ''
@@ -275,7 +288,7 @@ groups:
       runbook_url: /runbooks/SplitView
       summary: '{{$labels.cluster}}: {{$value}} nodes are seen as leader, the cluster may be split. Check the network'
   - alert: PartialPartition
-    expr: gjallarhorn:alert:value{alertname="PartialPartition"} and gjallarhorn:alert:lasted{alertname="PartialPartition"} >= 120
+    expr: gjallarhorn:alert:value{alertname="PartialPartition"} and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
@@ -289,7 +302,7 @@ groups:
       runbook_url: /runbooks/PartialPartition
       summary: '{{$labels.cluster}}: {{stripPort $labels.instance}} cannot reach {{$labels.node}}, other nodes can. Check firewall and route'
   - alert: RoleTableDiffers
-    expr: gjallarhorn:alert:value{alertname="RoleTableDiffers"} and gjallarhorn:alert:lasted{alertname="RoleTableDiffers"} >= 600
+    expr: gjallarhorn:alert:value{alertname="RoleTableDiffers"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -303,7 +316,7 @@ groups:
       runbook_url: /runbooks/RoleTableDiffers
       summary: '{{$labels.cluster}}: {{$labels.node}} has a different member list than the leader, it may be behind. Check its log'
   - alert: RemovedNodeRunning
-    expr: gjallarhorn:alert:value{alertname="RemovedNodeRunning"} and gjallarhorn:alert:lasted{alertname="RemovedNodeRunning"} >= 600
+    expr: gjallarhorn:alert:value{alertname="RemovedNodeRunning"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -317,7 +330,7 @@ groups:
       runbook_url: /runbooks/RemovedNodeRunning
       summary: '{{$labels.cluster}}: {{$labels.node}} was removed but is still running, its pods are not managed. Run leave there'
   - alert: DomainNotTolerated
-    expr: gjallarhorn:alert:value{alertname="DomainNotTolerated"} and gjallarhorn:alert:lasted{alertname="DomainNotTolerated"} >= 900
+    expr: gjallarhorn:alert:value{alertname="DomainNotTolerated"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
@@ -331,7 +344,7 @@ groups:
       runbook_url: /runbooks/DomainNotTolerated
       summary: '{{$labels.cluster}}: losing one failure domain stops the cluster, it has too many voters. Spread them'
   - alert: CertMismatch
-    expr: gjallarhorn:alert:value{alertname="CertMismatch"} and gjallarhorn:alert:lasted{alertname="CertMismatch"} >= 600
+    expr: gjallarhorn:alert:value{alertname="CertMismatch"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -345,7 +358,7 @@ groups:
       runbook_url: /runbooks/CertMismatch
       summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates and reject each other. Copy one to all'
   - alert: StoreDiskLow
-    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"} and gjallarhorn:alert:lasted{alertname="StoreDiskLow"} >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreDiskLow"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -359,7 +372,7 @@ groups:
       runbook_url: /runbooks/StoreDiskLow
       summary: '{{stripPort $labels.instance}}: {{humanize1024 $value}}B left on the datastore''s disk, this voter fails when it is full. Free up space'
   - alert: StoreCorrupt
-    expr: gjallarhorn:alert:value{alertname="StoreCorrupt"} and gjallarhorn:alert:lasted{alertname="StoreCorrupt"} >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreCorrupt"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -373,7 +386,7 @@ groups:
       runbook_url: /runbooks/StoreCorrupt
       summary: '{{stripPort $labels.instance}}: dqlite found {{$value}} corrupt {{if eq $value 1.0}}file{{else}}files{{end}} and repaired the datastore. Check the disk'
   - alert: StoreGap
-    expr: gjallarhorn:alert:value{alertname="StoreGap"} and gjallarhorn:alert:lasted{alertname="StoreGap"} >= 300
+    expr: gjallarhorn:alert:value{alertname="StoreGap"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -387,7 +400,7 @@ groups:
       runbook_url: /runbooks/StoreGap
       summary: '{{stripPort $labels.instance}}: datastore log has a gap, dqlite may not start again. Do not restart this node'
   - alert: IdentityBroken
-    expr: gjallarhorn:alert:value{alertname="IdentityBroken"} and gjallarhorn:alert:lasted{alertname="IdentityBroken"} >= 600
+    expr: gjallarhorn:alert:value{alertname="IdentityBroken"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
@@ -403,7 +416,7 @@ groups:
         {{stripPort $labels.instance}}: {{if eq $labels.check "address_local"}}its cluster address is not on this host, it may not start again. Restore the address
         {{- else if eq $labels.check "address_resolvable"}}its cluster name has no IP address, other nodes cannot reach it. Check DNS{{else if eq $labels.check "in_table"}}not in the leader's member list. Run gjallarhorn-exporter explain quorum{{else}}member list is out of date. Run gjallarhorn-exporter explain quorum{{end}}
   - alert: AioExhausted
-    expr: gjallarhorn:alert:value{alertname="AioExhausted"} and gjallarhorn:alert:lasted{alertname="AioExhausted"} >= 300
+    expr: gjallarhorn:alert:value{alertname="AioExhausted"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -417,7 +430,7 @@ groups:
       runbook_url: /runbooks/AioExhausted
       summary: '{{stripPort $labels.instance}}: {{$value}} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr'
   - alert: DqliteCpuHigh
-    expr: gjallarhorn:alert:value{alertname="DqliteCpuHigh"} and gjallarhorn:alert:lasted{alertname="DqliteCpuHigh"} >= 900
+    expr: gjallarhorn:alert:value{alertname="DqliteCpuHigh"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::compact;
 use crate::file::Rule;
-use crate::memory::{CHECK, CURRENT, EVIDENCE, LASTED, MEMORY, NO_DATA, OPEN, VALUE, with_state};
+use crate::memory::{CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, NO_DATA, OPEN, VALUE, with_state};
 use crate::source::{Alert, Group};
 use crate::template::Names;
 
@@ -48,7 +48,7 @@ pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Op
     } else {
         rule.expr = own(VALUE, group, alert);
         if alert.wait.0 > 0 {
-            rule.expr += &format!(" and {} >= {}", own(LASTED, group, alert), values.wait_seconds);
+            rule.expr += &format!(" and {LASTED} >= {}", values.wait_seconds);
         }
         // Prometheus drops a label whose value is empty.
         rule.labels.extend(["alert_group", "alert_id"].map(|name| (name.to_owned(), String::new())));
@@ -66,7 +66,8 @@ fn names(group: &Group, alert: &Alert, values: &Values) -> Names {
     let built_in = [
         ("for".to_owned(), values.wait_words.clone()),
         ("open".to_owned(), own(CURRENT, group, alert)),
-        ("last".to_owned(), format!("last_over_time({}[{MEMORY}])", own(VALUE, group, alert))),
+        ("last".to_owned(), own(LAST, group, alert)),
+        ("lasted".to_owned(), own(HELD, group, alert)),
         (
             "current_labels".to_owned(),
             for_each(&of_alert(CURRENT, group, alert), "{{$labels = .Labels}}").replace("end}}", "end -}}"),
@@ -91,14 +92,15 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
     let identity = alert.identity.as_ref().context("`identity` is missing: the labels that tell its alerts apart")?;
     let healthy = alert.healthy.as_ref().context("`healthy` is missing: the data that shows health")?;
     let (labels, current, open) = (identity.join(", "), own(CURRENT, group, alert), own(OPEN, group, alert));
-    let firing = match (values.wait_seconds.as_str(), &values.fired) {
-        ("0", _) => current.clone(),
-        (wait, None) => format!("{current} >= {wait}"),
-        (wait, Some(fired)) => format!("({current} >= {wait} or {current} and on (alert_id) ({open} and {fired}))"),
+    let firing = |lasted: &str| match (values.wait_seconds.as_str(), &values.fired) {
+        ("0", _) => lasted.to_owned(),
+        (wait, None) => format!("{lasted} >= {wait}"),
+        (wait, Some(fired)) => format!("({lasted} >= {wait} or {lasted} and on (alert_id) ({open} and {fired}))"),
     };
 
     let mut fault = names.expression(&alert.expr)?;
     if let Some(stays) = &alert.stays {
+        let firing = firing(&own(HELD, group, alert));
         fault += &format!("\nor on ({labels}) ({}) and on ({labels}) {firing}", names.expression(stays)?);
     }
     if let Some(subject) = &alert.subject {
@@ -107,7 +109,7 @@ fn check(group: &Group, alert: &Alert, values: &Values, names: &mut Names) -> Re
     }
     let mut seen = current;
     if alert.clears_after.0 > 0 {
-        let recent = format!("{firing} and on (alert_id) time() - {open} < {}", alert.clears_after.0);
+        let recent = format!("{} and on (alert_id) time() - {open} < {}", firing(&seen), alert.clears_after.0);
         seen = format!("({} or on (alert_id) {seen})", with_state(&recent, "clearing"));
     }
     let id: String = identity.iter().map(|label| format!(", \"{label}\"")).collect();

@@ -12,6 +12,8 @@ use crate::template::Names;
 pub(crate) const CHECK: &str = "gjallarhorn:check";
 pub(crate) const OPEN: &str = "gjallarhorn:alert:open";
 pub(crate) const CURRENT: &str = "gjallarhorn:current";
+pub(crate) const HELD: &str = "gjallarhorn:held";
+pub(crate) const LAST: &str = "gjallarhorn:last";
 pub(crate) const LASTED: &str = "gjallarhorn:alert:lasted";
 pub(crate) const VALUE: &str = "gjallarhorn:alert:value";
 pub(crate) const STATE: &str = "gjallarhorn:alert:state";
@@ -28,6 +30,8 @@ pub const RECORDED: &[&str] = &[
     "gjallarhorn:alert:last_seen",
     "gjallarhorn:alert:evaluated",
     CURRENT,
+    HELD,
+    LAST,
     CHECK,
     "gjallarhorn:fault",
     "gjallarhorn:labels",

@@ -17,6 +17,10 @@ terms:
   found: last_over_time(gjallarhorn:fault{${group}}[1ms])
   healthy: last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
   fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])
+  # The right side of a join by alert needs no group.
+  any_open: gjallarhorn:alert:open
+  any_current: gjallarhorn:current
+  any_fault: last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
   state: last_over_time(gjallarhorn:alert:state{${group}}[1ms])
   interval: idelta(gjallarhorn:alert:evaluated{alert_group="${name}"}[3h])
   address: (?:[0-9.]+|\\[.*\\]):\\d+
@@ -24,6 +28,7 @@ terms:
   pod_suffix: -[b-df-hj-np-tv-z2-9]{6,10}-\\w{5}
   # Of our two programs, Prometheus, Alertmanager, node_exporter and smartctl_exporter. Another port may lead to another host.
   usual_ports: 19134|19193|9090|9093|9100|9633
+  host: .*\t(.*?)(?::(?:${usual_ports}))?
   # The longest time between two sights of a fault that counts towards its `for`, unless evaluations are further apart.
   longest_step: "150"
   # After a start, a source may list its things late.
@@ -40,8 +45,28 @@ before:
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by ${alert} (1, last_over_time(gjallarhorn:labels{${group}}[${memory}])) or on ${alert} ${open})
-      + on ${alert} group_left () max by ${alert} (last_over_time(${lasted}[${memory}]) and ${open})
+      + on ${alert} group_left () max by ${alert} (last_over_time(${lasted}[${memory}]) and ${any_open})
     labels: {alert_state: open}
+
+  # The same for `while`. If the target of an alert is gone, this has the `instance` of its successor: the same workload or host.
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state, alert_key, alert_subject) (
+      topk by ${alert} (1, label_replace(
+        label_join(${current} unless on (job, instance) up, "alert_key", "\t", "alert_key", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(?s)([^\t]+)\t.*(:\\d+)|${host}"
+      ))
+      * on (job, alert_key) group_left (instance) topk by (job, alert_key) (1, label_replace(
+        label_join(up ^ 0 and on (job) ${any_current}, "alert_key", "\t", "pod", "instance"),
+        "alert_key", "$1$2$3", "alert_key", "(.+?)(?:${pod_suffix})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|${host}"
+      ))
+      or on ${alert} ${current})
+
+  # The same with the last value of each fault.
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{${group}}
+      + on ${alert} group_left () max by ${alert} (last_over_time(${value}[${memory}]) and ${any_open})
 
 after:
   # Each fault with `alert_key`, the name of its thing that outlasts a new device name, a new pod and a new form of `instance`.
@@ -64,13 +89,13 @@ after:
     expr: |-
       label_replace(label_replace(
       # The same id, unless it is known that another thing has it now.
-      ${found} and on ${alert} ${current} unless (
+      ${found} and on ${alert} ${any_current} unless (
         gjallarhorn:fault{alert_subject!=""} and on ${alert} gjallarhorn:current{alert_subject!=""}
-        unless on (alertname, severity, alert_id, alert_subject) ${current}
+        unless on (alertname, severity, alert_id, alert_subject) ${any_current}
       )
-      or ignoring (alert_id) ${found} * on ${key} group_left (alert_id) topk by ${key} (1, ${current} ^ 0)
+      or ignoring (alert_id) ${found} * on ${key} group_left (alert_id) topk by ${key} (1, ${any_current} ^ 0)
       # A new alert. If its id is in use, it gets another.
-      or on ${key} topk by ${key} (1, ${found} unless on ${alert} ${current})
+      or on ${key} topk by ${key} (1, ${found} unless on ${alert} ${any_current})
       or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
       or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing"}[1ms])
         # Data shows health only if the rule before this one has worked.
@@ -92,14 +117,14 @@ after:
   # For how many seconds each fault was seen. Time without data does not count. An alert keeps its first labels.
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - ${open} <= scalar(max(${interval} + 1 or vector(${longest_step}))) and on ${alert} ${fault} or 0 * ${open})
+      (time() - ${open} <= scalar(max(${interval} + 1 or vector(${longest_step}))) and on ${alert} ${any_fault} or 0 * ${open})
       + on ${alert} group_left () max by ${alert} (${current})
       # A new fault. If a plain rule of an earlier release had it, its time counts.
       or on ${alert} (
         0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
         + ignoring (alert_group, alert_id) group_left () (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})
         or on ${alert} 0 * group without (alert_state, alert_key, alert_subject) (topk by ${alert} (1, ${fault}))
-      ) unless ignoring (alert_id) ${open}
+      ) unless ignoring (alert_id) ${any_open}
       # Two alerts cannot have the same labels, so this one shows its subject.
       or on ${alert} 0 * group without (alert_state, alert_key) (topk by ${alert} (1, ${fault}))
 
@@ -107,8 +132,8 @@ after:
   - record: gjallarhorn:alert:value
     expr: |-
       (
-        0 * ${lasted} + on ${alert} group_left () max by ${alert} (${fault})
-        or last_over_time(${value}[${memory}]) and ${lasted}
+        0 * ${lasted} + on ${alert} group_left () max by ${alert} (${any_fault})
+        or last_over_time(${value}[${memory}]) and gjallarhorn:alert:lasted
       )
       unless on ${alert} ${healthy}
 
@@ -117,7 +142,7 @@ after:
     expr: |-
       label_replace(0 * ${open} + time() and on ${alert} ${healthy}, "alert_state", "healthy", "", "")
       or on ${alert} label_replace(
-        ${value} and on ${alert} last_over_time(gjallarhorn:alert:observed{${group},alert_state=~"fault|clearing"}[1ms]),
+        ${value} and on ${alert} last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),
         "alert_state", "fault", "", ""
       )
       or on ${alert} label_replace(
@@ -132,7 +157,7 @@ after:
   # When each fault was last seen; -1 if its alert ends now.
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * ${lasted} + time() and on ${alert} ${fault}
+      0 * ${lasted} + time() and on ${alert} ${any_fault}
       or on ${alert} 0 * ${open} - 1
         and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on ${alert} ${open}
@@ -151,7 +176,7 @@ after:
       label_replace(label_join(label_replace(label_replace(
       floor(time() * group by (alertname, severity, alert_id, alert_state) (${state}))
       * on ${alert} group_left (seen) topk by ${alert} (
-        1, label_replace(${fault} ^ 0, "seen", "%.0[1]f", "", "") or on ${alert} count_values by ${alert} ("seen", floor(${open})) ^ 0
+        1, label_replace(${any_fault} ^ 0, "seen", "%.0[1]f", "", "") or on ${alert} count_values by ${alert} ("seen", floor(${open})) ^ 0
       )
       * on () group_left (interval) topk(
         1, label_replace(count_values("interval", ceil(${interval})), "interval", "\ninterval $1", "interval", "(.*)") ^ 0 or on () vector(1)

@@ -40,6 +40,8 @@ groups:
       low_2: min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d))
       low_3: min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d))
       low_4: min by (job, instance, pool) (min_over_time(zfs_pool_available_bytes[1d] offset 4d))
+      # A renamed exporter has no past. An open alert then uses that of the exporter that is no longer scraped.
+      low_before: ${low_4} or 0 * ${low_0} + on (job, pool) group_left () max by (job, pool) (${low_4} unless on (job, instance) up)
       # Bytes by which the pool grew on each of the last four days.
       growth: |-
         label_replace(${low_1} - ${low_0}, "day", "0", "", "")
@@ -47,7 +49,7 @@ groups:
         or label_replace(${low_3} - ${low_2}, "day", "2", "", "")
         or label_replace(${low_4} - ${low_3}, "day", "3", "", "")
       is_reported: on (job, instance, pool) zfs_pool_available_bytes
-    recorded: [percent_of_quota, low_0, low_4, growth]
+    recorded: [percent_of_quota, low_0, low_4, low_before, growth]
     rules:
       - alert: ZfsQuotaNearlyFull
         numbers: {percent: 90, clears_below_by: 5}
@@ -186,10 +188,10 @@ groups:
           and ${is_reported}
         condition: predict_linear(zfs_pool_available_bytes[4d], ${days} * 86400) <= 0
         while: |-
-          ceil(${low_0} / ((${low_4} - ${low_0}) / 4 > 0)) <= ${days} + ${clears_above_by}
+          ceil(${low_0} / ((${low_before} - ${low_0}) / 4 > 0)) <= ${days} + ${clears_above_by}
           and ${is_reported}
         identity: [job, instance, pool]
-        healthy: zfs_pool_available_bytes and on (job, instance, pool) ${low_4}
+        healthy: zfs_pool_available_bytes and on (job, instance, pool) ${low_before}
         removed: ${pool_removed}
         labels:
           severity: warning

@@ -338,7 +338,7 @@ groups:
           group(
             last_over_time(gjallarhorn:alert:state{alertname="Watchdog",alert_state="fault"}[3m30s])
             unless on () (gjallarhorn:alert:state{alertname="Watchdog"} offset 2m unless on () ${open})
-            or ${last} and on () absent(up)
+            or last_over_time(gjallarhorn:alert:value{alertname="Watchdog"}[1d]) and on () absent(up)
           )
         labels:
           severity: info

@@ -313,6 +313,8 @@ groups:
             or max by (job, instance, device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))
           ) / 125000
         condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
+        # A renamed target has no past.
+        while: ${speed} / 125000 <= max by (job, instance, device) (${last} and ${lasted} < 6 * 86400)
         identity: [job, instance, device]
         subject: ${cards} or 0 * ${speed}
         healthy: |-

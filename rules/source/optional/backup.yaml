@@ -3,6 +3,13 @@
 groups:
   - name: gjallarhorn-backup-optional
     terms:
+      free_before: last_over_time(backup_free_bytes[1h] offset 7d)
+      # A renamed exporter has no past. An open alert then uses that of the exporter that is no longer scraped.
+      free_under_any_name: |-
+        max by (job, instance, target) (
+          ${free_before} or on (job, instance, target)
+          0 * backup_free_bytes + on (job, target) group_left () max by (job, target) (${free_before} unless on (job, instance) up)
+        )
       # The exporter answers, and its configuration does not have this target any more.
       target_gone: |-
         on (job, instance) gjallarhorn_build_info
@@ -120,11 +127,12 @@ groups:
         expr: |-
           backup_free_bytes
           < on (job, instance, target) group_left ()
-          0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
+          0.5 * max by (job, instance, target) (${free_before})
+        while: backup_free_bytes < on (job, instance, target) group_left () 0.5 * ${free_under_any_name}
         identity: [job, instance, target]
         healthy: |-
           backup_free_bytes
-          and on (job, instance, target) last_over_time(backup_free_bytes[1h] offset 7d)
+          and on (job, instance, target) ${free_under_any_name}
         removed: ${target_gone}
         labels:
           severity: warning

@@ -129,6 +129,8 @@ groups:
       - alert: PiFanGone
         for: 15m
         expr: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
+        # A renamed target has no past.
+        while: rpi_fan_expected == 0 and on (job, instance) ${lasted} < 23 * 3600
         identity: [job, instance]
         healthy: rpi_fan_expected == 1
         removed: rpi_fan_expected == 0
@@ -240,6 +242,8 @@ groups:
           max by (job, instance, role, source) (gjallarhorn_source_up{role="pi"}) == 0
           and
           max by (job, instance, role, source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1
+        # A renamed target has no past.
+        while: gjallarhorn_source_up{role="pi"} == 0 and on (job, instance, source) ${lasted} < 23 * 3600
         identity: [job, instance, role, source]
         healthy: gjallarhorn_source_up{role="pi"} == 1
         removed: gjallarhorn_source_up{role="pi"} == 0

@@ -253,9 +253,10 @@ fn hastened(line: &str, pace: Pace) -> String {
         let (series, operator) = (&words[at - 2], words[at - 1].as_str());
         let rest = words[at].trim_start_matches(char::is_alphanumeric);
         let is_recorded = series.contains("gjallarhorn:");
+        let is_of_alert = is_recorded && (series.contains("{alertname") || series.ends_with(":lasted"));
         words[at] = match words[at][..words[at].len() - rest.len()].parse() {
             // The seconds of an alert's `for` and `clears_after`.
-            Ok(seconds) if is_recorded && series.contains("{alertname") && [">=", "<"].contains(&operator) => {
+            Ok(seconds) if is_of_alert && [">=", "<"].contains(&operator) => {
                 format!("{}{rest}", pace.seconds(seconds))
             }
             // A count shows health if there is data from the beginning of its window.

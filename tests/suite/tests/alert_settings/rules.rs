@@ -56,7 +56,7 @@ fn each_setting_changes_the_expression_of_its_alert() -> Result<()> {
         for (name, _, severity) in rules().filter(|(_, alert, _)| alert.numbers.len() > position) {
             // The part before `while` and `healthy`.
             let fault = |groups| {
-                let (text, open) = (expression(groups, name, severity, false), "gjallarhorn:current");
+                let (text, open) = (expression(groups, name, severity, false), "gjallarhorn:held");
                 let before = text.split_once(&format!(") ({open}")).and_then(|(text, _)| text.rsplit_once("\nor on("));
                 before.map_or(text.as_str(), |(fault, _)| fault).split("\"alert_id\"").next().map(str::to_owned)
             };

@@ -26,6 +26,8 @@ pub(super) enum Column {
     Fault,
     Healthy,
     Removed,
+    /// Only `while` finds the fault.
+    Held,
 }
 
 /// What is scraped for some time.
@@ -117,7 +119,11 @@ impl Case {
     }
 
     pub(super) fn can_be_removed(&self) -> bool {
-        self.series.iter().all(|(_, values)| values.len() == 3)
+        self.series.iter().all(|(_, values)| values.len() >= 3)
+    }
+
+    pub(super) fn can_be_held(&self) -> bool {
+        self.series.iter().all(|(_, values)| values.len() == 4)
     }
 
     pub(super) fn can_be_swapped(&self) -> bool {
@@ -130,7 +136,7 @@ impl Case {
         if all.iter().all(|(series, _)| series["__name__"] != "up") {
             for (series, _) in &self.series {
                 let up = [("__name__", "up"), ("job", &series["job"]), ("instance", &series["instance"])];
-                all.push((up.map(|(name, value)| (name.to_owned(), value.to_owned())).into(), vec!["1".to_owned(); 3]));
+                all.push((up.map(|(name, value)| (name.to_owned(), value.to_owned())).into(), vec!["1".to_owned(); 4]));
             }
         }
         all

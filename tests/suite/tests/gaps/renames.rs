@@ -6,10 +6,6 @@ use super::*;
 
 const INTERVALS: Intervals = Intervals { scrape: 120, evaluation: 120 };
 
-/// These compare with the past of their series, and a target with another name has none. They end as removed.
-const NEED_THEIR_PAST: &[&str] =
-    &["ExporterDown", "ZfsPoolFillingUp", "BackupSpaceLow", "HostLinkSlow", "PiFanGone", "PiSensorLost"];
-
 fn has_ended(message: &Message) -> bool {
     is_green(message) || message.line.contains(": removed,")
 }
@@ -37,11 +33,6 @@ fn outlasts(change: Change, case: &Case, rules: &Rules) -> Result<()> {
     course.add(Column::Fault, 2 * MINUTE);
     course.ages = &[Age::New];
     course.add(Column::Fault, rules.wait + 20 * MINUTE);
-    if change != Change::Swap && NEED_THEIR_PAST.contains(&&*case.alert) {
-        let messages = course.messages(case, rules)?;
-        ensure!(!messages.iter().any(is_green), "it is called healthy:\n{}", show(&messages));
-        return Ok(());
-    }
     ends_after_repair(course, case, rules)
 }
 
@@ -65,6 +56,21 @@ fn every_alert_outlasts_a_new_name_of_its_reporter() -> Result<()> {
         |_| true,
         |case, rules| outlasts(Change::Instance, case, rules).and_then(|()| outlasts(Change::Pod, case, rules)),
     )
+}
+
+#[test]
+#[ignore = "needs promtool"]
+fn an_alert_that_would_not_begin_again_outlasts_a_new_name_too() -> Result<()> {
+    for_each(Case::can_be_held, |case, rules| {
+        [Change::Instance, Change::Pod].into_iter().try_for_each(|change| {
+            let mut course = Course { change, ..Course::until_it_fires(case, rules, INTERVALS) };
+            course.add(Column::Held, 4 * MINUTE);
+            course.ages = &[Age::New];
+            course.add(Column::Held, 20 * MINUTE);
+            course.add(Column::Fault, rules.wait + 4 * MINUTE);
+            ends_after_repair(course, case, rules)
+        })
+    })
 }
 
 /// The rules of the first group, which find something only at these times.
