@@ -1661,12 +1661,34 @@ alerts:
     - severity: warning
       wait: 0
       observed: |-
-        label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0)
+        label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0)
         * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
         * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
         unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartErrorsGrowing"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartErrorsGrowing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartErrorsGrowing"} and <<fired>>)),"alert_id","/","job","instance","serial")
+        or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartErrorsGrowing"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartErrorsGrowing"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartErrorsGrowing"} and <<fired>>)),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
+  SmartErrorsOld:
+    set: essential
+    file: smart
+    host_label: instance
+    numbers:
+      errors:
+        default: 50.0
+        min: 1.0
+        max: 100000.0
+        whole: true
+        unit: sectors or errors
+        suffixes:
+        - sectors
+    threshold: errors
+    rules:
+    - severity: info
+      wait: 600
+      observed: |-
+        label_join((max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) >= <<errors>>) * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+        or gjallarhorn:current{alertname="SmartErrorsOld"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) and on(job,instance,serial) smart_disk_info)
+      annotations:
+        condition: smart_disk_errors{kind!~"cable|pending"} >= <<errors>>{{range printf `gjallarhorn:no_data{alertname="SmartErrorsOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
   SmartReadingOld:
     set: essential
     file: smart

@@ -246,6 +246,9 @@ inhibit_rules:
   - source_matchers: [alertname="SmartDiskFailing", told_by=""]
     target_matchers: [alertname="SmartErrorsGrowing"]
     equal: [instance, serial]
+  - source_matchers: [alertname=~"Smart(DiskFailing|ErrorsGrowing)"]
+    target_matchers: [alertname="SmartErrorsOld"]
+    equal: [instance, serial]
   # The same disk as smartctl_exporter sees it, whose `instance` may be another one.
   - source_matchers: [alertname="SmartDiskFailing", told_by!="smartctl_exporter"]
     target_matchers: [alertname=~"Disk(Failing|BadSectors)", serial!=""]

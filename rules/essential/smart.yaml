@@ -52,16 +52,24 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0)
+      label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0)
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
       unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
+      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartErrorsGrowing
       severity: warning
+  - record: gjallarhorn:check
+    expr: |-
+      label_join((max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) >= 50) * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartErrorsOld"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) and on(job,instance,serial) smart_disk_info)
+    labels:
+      alert_group: gjallarhorn-smart
+      alertname: SmartErrorsOld
+      severity: info
   - record: gjallarhorn:check
     expr: |-
       label_join((max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) >= 2)
@@ -214,18 +222,32 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the count grows again, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+        Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and run `{{(first .).Labels.replace}}`. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
-      condition: smart_disk_errors_new{kind!="cable"} > 0{{range printf `gjallarhorn:no_data{alertname="SmartErrorsGrowing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0{{range printf `gjallarhorn:no_data{alertname="SmartErrorsGrowing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
       description: |-
-        The disk has counted more errors of its own within three days
+        The disk cannot read some sectors, or has counted new errors within three days
         {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
-      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, new errors alert cleared'
+      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared'
       runbook_url: /runbooks/SmartErrorsGrowing
       summary: |-
-        {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new {{if query (printf `max(smart_disk_errors_new{instance=%q,serial=%q,kind=~"reallocated|pending|uncorrectable"}) == max(smart_disk_errors_new{instance=%q,serial=%q,kind!="cable"})` $labels.instance $labels.serial $labels.instance $labels.serial)}}bad sector{{else}}media error{{end}}
-        {{- if ne $value 1.0}}s{{end}}. Plan a new disk
+        {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial -}}
+        {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"}) == 0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"} == %f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
+  - alert: SmartErrorsOld
+    expr: gjallarhorn:alert:value{alertname="SmartErrorsOld"} and gjallarhorn:alert:lasted >= 600
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: info
+    annotations:
+      action: 'See its counts, and test it as the runbook says: `gjallarhorn-exporter explain smart`.'
+      condition: smart_disk_errors{kind!~"cable|pending"} >= 50{{range printf `gjallarhorn:no_data{alertname="SmartErrorsOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      description: A disk with so many errors fails more often than others. New errors get a warning.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, old errors alert cleared'
+      runbook_url: /runbooks/SmartErrorsOld
+      summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it'
   - alert: SmartCableErrors
     expr: gjallarhorn:alert:value{alertname="SmartCableErrors"}
     labels:

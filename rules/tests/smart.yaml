@@ -129,10 +129,10 @@ tests:
             exp_annotations:
               evidence: "fault 300 300 SmartErrorsGrowing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
               summary: "odin: disk (serial …K7PZ) in pool tank has 8 new bad sectors. Plan a new disk"
-              over: "odin: disk (serial …K7PZ) in pool tank, new errors alert cleared"
-              action: "Check the backup, then test the disk overnight: `sudo smartctl -t long /dev/sda`. If the count grows again, connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
-              description: "The disk has counted more errors of its own within three days. In all: 8 pending, 40 reallocated. Model: WD40EFRX."
-              condition: 'smart_disk_errors_new{kind!="cable"} > 0'
+              over: "odin: disk (serial …K7PZ) in pool tank, media errors alert cleared"
+              action: "Check the backup, then test the disk overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, connect a new disk and run `zpool replace tank 42 /dev/disk/by-id/NEW`. Leave the old one in until the resilver has finished."
+              description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 8 pending, 40 reallocated. Model: WD40EFRX."
+              condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
               runbook_url: "/runbooks/SmartErrorsGrowing"
       - alertname: SmartCableErrors
         eval_time: 5m
@@ -146,6 +146,41 @@ tests:
               description: "Data was damaged between the disk and its controller. A new disk would not help. Model: WD40EFRX."
               condition: 'smart_disk_errors_new{kind="cable"} >= 2'
               runbook_url: "/runbooks/SmartCableErrors"
+
+  - name: a disk is already dying at the installation
+    interval: 1m
+    input_series:
+      - {series: 'smart_disk_info{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",name="serial …K7PZ",smartctl="/dev/sda"}', values: 1x20}
+      - {series: 'smart_disk_errors_new{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",kind="pending"}', values: 0x20}
+      - {series: 'smart_disk_errors{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",kind="pending"}', values: 600x12 0x7}
+      - {series: 'smart_disk_errors{job="gjallarhorn-exporter",instance="odin:19134",serial="WD-K7PZ",kind="reallocated"}', values: 2900x20}
+    alert_rule_test:
+      - alertname: SmartErrorsGrowing
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {job: "gjallarhorn-exporter", instance: "odin:19134", severity: "warning", serial: "WD-K7PZ", name: "serial …K7PZ"}
+            exp_annotations:
+              evidence: "fault 300 300 SmartErrorsGrowing/warning/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
+              summary: "odin: disk (serial …K7PZ) has 600 unreadable sectors. Plan a new disk"
+              over: "odin: disk (serial …K7PZ), media errors alert cleared"
+              action: "Check the backup, then test the disk overnight: `sudo smartctl -t long /dev/sda`. If the test fails or the count grows, copy what is on it to a new disk."
+              description: "The disk cannot read some sectors, or has counted new errors within three days. In all: 600 pending, 2900 reallocated."
+              condition: 'smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0'
+              runbook_url: "/runbooks/SmartErrorsGrowing"
+      - {alertname: SmartErrorsGrowing, eval_time: 15m, exp_alerts: []}
+      - {alertname: SmartErrorsOld, eval_time: 9m, exp_alerts: []}
+      - alertname: SmartErrorsOld
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: "gjallarhorn-exporter", instance: "odin:19134", severity: "info", serial: "WD-K7PZ", name: "serial …K7PZ"}
+            exp_annotations:
+              evidence: "fault 900 900 SmartErrorsOld/info/gjallarhorn-exporter/odin:19134/WD-K7PZ\ninterval 60"
+              summary: "odin: disk (serial …K7PZ) has had 2900 media errors. Test it"
+              over: "odin: disk (serial …K7PZ), old errors alert cleared"
+              action: "See its counts, and test it as the runbook says: `gjallarhorn-exporter explain smart`."
+              description: "A disk with so many errors fails more often than others. New errors get a warning."
+              condition: 'smart_disk_errors{kind!~"cable|pending"} >= 50'
+              runbook_url: "/runbooks/SmartErrorsOld"
 
   - name: 58 degrees are hot for a hard disk and not for an SSD, which wears out
     interval: 1m

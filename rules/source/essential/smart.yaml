@@ -45,6 +45,8 @@ groups:
         ZFS has counted {{ printf "%.0f" .Value }} {{ if eq .Value 1.0 }}error{{ else }}errors{{ end }} on it.{{ end }}
       named: and on (job, instance, serial) smart_disk_info
       media_errors: max by (job, instance, serial) (smart_disk_errors_new{kind!="cable"})
+      bad_sectors: ${media_errors} > 0 or max by (job, instance, serial) (smart_disk_errors{kind="pending"}) > 0
+      old_errors: max by (job, instance, serial) (smart_disk_errors{kind!~"cable|pending"})
       cable_errors: max by (job, instance, serial) (smart_disk_errors_new{kind="cable"})
       age: (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))
       hard_disk: and on (job, instance, serial) smart_disk_info{medium="hdd"}
@@ -88,9 +90,9 @@ groups:
           runbook_url: /runbooks/SmartDiskFailing
 
       - alert: SmartErrorsGrowing
-        # A few old bad sectors that do not get more are no reason to replace a disk.
+        # A few old bad sectors that do not get more are no reason to replace a disk. Pending ones cannot be read now, however old.
         expr: |-
-          (${media_errors} > 0)
+          (${bad_sectors})
           ${with_place}
           * on (instance, serial) group_left (told_by) topk by (instance, serial) (1,
             ${told_by_zfs}
@@ -101,8 +103,8 @@ groups:
             ${told_by_nobody}
           )
           ${after_the_pool}
-        condition: smart_disk_errors_new{kind!="cable"} > 0
-        while: ${media_errors} > 0
+        condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
+        while: ${bad_sectors}
         identity: [job, instance, serial]
         healthy: ${media_errors} ${named}
         removed: ${disk_gone}
@@ -110,17 +112,39 @@ groups:
           severity: warning
         annotations:
           summary: >-
-            ${disk} has {{ printf "%.0f" $value }} new
-            {{ if query (printf `max(smart_disk_errors_new{instance=%q,serial=%q,kind=~"reallocated|pending|uncorrectable"}) == max(smart_disk_errors_new{instance=%q,serial=%q,kind!="cable"})` $labels.instance $labels.serial $labels.instance $labels.serial) }}bad sector{{ else }}media error{{ end }}
+            ${disk} has {{ printf "%.0f" $value }}
+            {{ $d := printf "instance=%q,serial=%q" $labels.instance $labels.serial -}}
+            {{ if query (printf `max(smart_disk_errors_new{%s,kind!="cable"}) == 0` $d) }}unreadable sector
+            {{- else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"} == %f` $d $value) }}new bad sector
+            {{- else }}new media error{{ end }}
             {{- if ne $value 1.0 }}s{{ end }}. Plan a new disk
-          over: ${disk}, new errors alert cleared
+          over: ${disk}, media errors alert cleared
           action: >-
-            Check the backup, then test the disk overnight: `sudo smartctl -t long ${smartctl}`. If the count grows again, ${replace}.
+            Check the backup, then test the disk overnight: `sudo smartctl -t long ${smartctl}`. If the test fails or the count grows, ${replace}.
           description: >-
-            The disk has counted more errors of its own within three days
+            The disk cannot read some sectors, or has counted new errors within three days
             {{- range $place, $count := query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind" }}
             {{- if $place }},{{ else }}. In all:{{ end }} {{ printf "%.0f" $count.Value }} {{ $count.Labels.kind }}{{ end }}.${about}
           runbook_url: /runbooks/SmartErrorsGrowing
+
+      - alert: SmartErrorsOld
+        # It waits for a warning about the same disk, which then lists it.
+        numbers: {errors: 50}
+        settings: {threshold: errors, limits: {errors: 1 to 100000 sectors or errors}}
+        for: 10m
+        expr: (${old_errors} >= ${errors}) ${with_place}
+        condition: smart_disk_errors{kind!~"cable|pending"} >= ${errors}
+        identity: [job, instance, serial]
+        healthy: ${old_errors} ${named}
+        removed: ${disk_gone}
+        labels:
+          severity: info
+        annotations:
+          summary: ${disk} has had {{ printf "%.0f" $value }} media errors. Test it
+          over: ${disk}, old errors alert cleared
+          action: "See its counts, and test it as the runbook says: `gjallarhorn-exporter explain smart`."
+          description: A disk with so many errors fails more often than others. New errors get a warning.
+          runbook_url: /runbooks/SmartErrorsOld
 
       - alert: SmartCableErrors
         # One such error can come from pulling a disk or from a power cut.

@@ -7,7 +7,7 @@ use gjallarhorn_service::Failure;
 use gjallarhorn_service::failure::chain;
 use gjallarhorn_service::text::{ago, listed};
 
-use super::parse::{Problem, Reading};
+use super::parse::{Errors, Problem, Reading};
 use super::readings::{Disk, FILE, Readings, State};
 
 /// The whole text at `now`, in seconds since 1970.
@@ -58,7 +58,9 @@ fn health(disk: &Disk, reading: &Reading, out: &mut String) {
         Problem::Spare => "FEW SPARE BLOCKS",
         Problem::Temperature => "TOO HOT OR TOO COLD",
     });
-    line("health", &if reading.problems.is_empty() { "passed".to_owned() } else { listed(problems) }, out);
+    let has_pending = reading.errors.get(&Errors::Pending).is_some_and(|count| *count > 0);
+    let problems: Vec<&str> = problems.chain(has_pending.then_some("UNREADABLE SECTORS")).collect();
+    line("health", &if problems.is_empty() { "passed".to_owned() } else { problems.join(", ") }, out);
     let errors = reading.errors.iter().map(|(kind, count)| match disk.new_errors(*kind) {
         Some(new @ 1..) => format!("{count} {} ({new} NEW)", kind.word()),
         _ => format!("{count} {}", kind.word()),

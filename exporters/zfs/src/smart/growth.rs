@@ -1,4 +1,4 @@
-//! How a count of errors has changed. Old errors that do not get more are no reason to replace a disk.
+//! How a count of errors has changed.
 
 use serde::{Deserialize, Serialize};
 
@@ -35,6 +35,11 @@ impl Growth {
     /// Takes a reading that lacks the count.
     pub(super) fn keep(&mut self, now: u64) {
         self.update(self.count, now);
+    }
+
+    /// The last count.
+    pub(super) fn count(&self) -> u64 {
+        self.count
     }
 
     /// By how much the count is above its lowest value within the window.

@@ -157,6 +157,11 @@ impl Disk {
                 let malformed = |unread: Unread| failure(FailureKind::Malformed).because(unread);
                 let mut reading = parse::answer(&self.output).reading.map_err(malformed)?;
                 reading.problems.extend(self.has_failed_test.then_some(Problem::SelfTest));
+                // Sectors have not become readable because their log or table is missing.
+                let pending = self.errors.get(Errors::Pending.word()).map_or(0, Growth::count);
+                if pending > 0 && (self.is_scsi || reading.errors.is_empty()) {
+                    reading.errors.entry(Errors::Pending).or_insert(pending);
+                }
                 Ok(Some(reading))
             }
         }

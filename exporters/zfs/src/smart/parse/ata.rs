@@ -1,13 +1,15 @@
 //! SATA disks. What an attribute means is up to the maker, so it counts only under a name that smartctl's `drivedb.h` has for it.
 
 use super::wire::{Attribute, Output, Status};
-use super::{Errors, Problem, Reading, Test, has_failed};
+use super::{Errors, Problem, Reading, Test, has_failed, wear};
 
 /// The attributes that count errors. Under other names the same numbers are amounts of data, or errors that were corrected.
-const COUNTS: [(Errors, u8, &[&str]); 5] = [
+const COUNTS: [(Errors, u8, &[&str]); 6] = [
     (Errors::Reallocated, 5, &["Reallocate", "Retired_Block_Count", "Runtime_Bad_Block", "New_Bad_Bl", "Later_Bad_Bl"]),
+    // This one never goes down, so it does not show what cannot be read now. The next row has priority.
+    (Errors::Read, 197, &["Total_Pending_Sectors"]),
     (Errors::Read, 187, &["Reported_Uncorrect", "Reported_UE", "Uncorrectable_E"]),
-    (Errors::Pending, 197, &["Current_Pending_Sector", "Pending_Sector_Count", "Total_Pending_Sectors"]),
+    (Errors::Pending, 197, &["Current_Pending_Sector", "Pending_Sector_Count"]),
     (
         Errors::Uncorrectable,
         198,
@@ -15,12 +17,11 @@ const COUNTS: [(Errors, u8, &[&str]); 5] = [
     ),
     (Errors::Cable, 199, &["UDMA_CRC_Error", "CRC_Error", "SATA_CRC_Error"]),
 ];
-/// The attributes whose value falls from 100 as an SSD wears, and a word in the model. Other makers count upwards.
-const LIFE_LEFT: [(u8, &str, &str); 3] = [
-    (177, "Wear_Leveling_Count", "SAMSUNG"),
-    (202, "Percent_Lifetime_Remain", ""),
-    (233, "Media_Wearout_Indicator", "INTEL"),
-];
+/// Words in the names of attributes that count defects. Others reach their threshold by age, such as the count of load cycles.
+const DEFECTS: [&str; 10] =
+    ["Error", "Fail", "Bad_Bl", "Realloc", "Retired", "Uncorr", "Pending", "Retry", "Reserv", "Rsvd"];
+/// Errors whose cause is outside the disk.
+const NO_DEFECTS: [&str; 4] = ["CRC", "SATA", "G-Sense", "Power_Fail"];
 const TEMPERATURES: [u8; 2] = [190, 194];
 
 pub(super) fn reading(output: &Output, status: &Status) -> Reading {
@@ -28,7 +29,7 @@ pub(super) fn reading(output: &Output, status: &Status) -> Reading {
     let failed = attributes.iter().filter(|one| one.when_failed.as_deref() == Some("now"));
     let problems = failed.filter_map(|one| match one.id {
         id if TEMPERATURES.contains(&id) => Some(Problem::Temperature),
-        _ => one.flags.prefailure.then_some(Problem::Health),
+        _ => (one.flags.prefailure || counts_defects(one)).then_some(Problem::Health),
     });
     // For an SSD that it does not know, smartctl prints the names that these two have on hard disks.
     let is_unknown_ssd = output.rotation_rate == Some(0) && output.in_smartctl_database == Some(false);
@@ -41,7 +42,7 @@ pub(super) fn reading(output: &Output, status: &Status) -> Reading {
         problems: problems.chain((!status.passed).then_some(Problem::Health)).collect(),
         has_failed_test: self_tests(output),
         errors: errors.collect(),
-        wear: wear(output, attributes),
+        wear: wear::percent(output, attributes),
         ..Reading::default()
     }
 }
@@ -53,12 +54,35 @@ fn count(attribute: &Attribute) -> Option<u64> {
     first.parse::<u32>().ok().map(u64::from)
 }
 
-fn wear(output: &Output, attributes: &[Attribute]) -> Option<u8> {
-    let model = output.model_name.as_deref()?.to_uppercase();
-    let is_it = |one: &&Attribute| {
-        LIFE_LEFT.iter().any(|(id, name, maker)| one.id == *id && one.name == *name && model.contains(maker))
-    };
-    100_u8.checked_sub(attributes.iter().find(is_it)?.value?)
+fn counts_defects(attribute: &Attribute) -> bool {
+    let has_one_of = |words: &[&str]| words.iter().any(|word| attribute.name.contains(word));
+    has_one_of(&DEFECTS) && !has_one_of(&NO_DEFECTS)
+}
+
+/// Leaves out what smartctl has taken from a table with a wrong checksum. The names of the tables are those of `atacmds.cpp`.
+pub(super) fn without_damaged_tables(mut output: Output) -> Output {
+    let [values, thresholds, tests] = ["Attribute Data", "Attribute Thresholds", "Self-Test Log"]
+        .map(|table| output.says(&format!("SMART {table} Structure error: invalid SMART checksum")));
+    if values {
+        output = Output {
+            ata_smart_attributes: None,
+            temperature: None,
+            power_on_time: None,
+            endurance_used: None,
+            ..output
+        };
+        // Some bridges do not pass on the disk's own assessment.
+        if output.says("based on an Attribute check") {
+            output.smart_status = None;
+        }
+    }
+    if thresholds {
+        output.ata_smart_attributes.iter_mut().flat_map(|all| &mut all.table).for_each(|one| one.when_failed = None);
+    }
+    if tests {
+        output.ata_smart_self_test_log = None;
+    }
+    output
 }
 
 fn self_tests(output: &Output) -> Option<bool> {

@@ -3,6 +3,7 @@
 mod ata;
 mod nvme;
 mod scsi;
+mod wear;
 mod wire;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -135,7 +136,7 @@ pub fn scan(text: &str) -> Result<Scan, Unread> {
 #[must_use]
 pub fn answer(text: &str) -> Answer {
     let output = match output(text) {
-        Ok(output) => output,
+        Ok(output) => ata::without_damaged_tables(output),
         Err(unread) => return Answer::from(unread),
     };
     let protocol = output.device.as_ref().map(|device| device.protocol.as_str());
@@ -186,10 +187,7 @@ fn reading(output: &Output, protocol: Option<&str>) -> Result<Reading, Unread> {
 
 /// Why the output has no assessment of the disk.
 fn why_not(output: &Output) -> Unread {
-    let messages = || output.smartctl.messages.iter().map(|message| message.string.as_str());
-    let unparsed = output.rest.iter().filter(|(key, _)| key.starts_with("smartctl_"));
-    let lines: Vec<&str> = unparsed.filter_map(|(_, line)| line.as_str()).collect();
-    let says = |words: &str| messages().chain(lines.iter().copied()).any(|line| line.contains(words));
+    let says = |words: &str| output.says(words);
     match &output.smart_support {
         // smartctl takes every error of its question for the mode SLEEP, also a missing right.
         _ if says("Device is in SLEEP mode") || says("CHECK POWER MODE") && output.serial_number.is_none() => {
@@ -208,7 +206,7 @@ fn why_not(output: &Output) -> Unread {
         }
         _ => {
             let is_error = |line: &&str| ["failed", "Failed", "error"].iter().any(|word| line.contains(word));
-            let error = messages().find(is_error).or(lines.iter().copied().find(is_error)).or(messages().next());
+            let error = output.lines().find(is_error).or(output.messages().next());
             let status = || format!("smartctl has no assessment (exit status {})", output.smartctl.exit_status);
             Unread::Failed(error.and_then(printable).unwrap_or_else(status))
         }

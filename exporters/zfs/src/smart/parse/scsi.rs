@@ -18,7 +18,12 @@ pub(super) fn reading(output: &Output, status: &Status) -> Result<Reading, Unrea
         .scsi_error_counter_log
         .as_ref()
         .and_then(|logs| logs.values().map(|log| log.total_uncorrected_errors).reduce(u64::saturating_add));
-    let errors = [(Errors::Reallocated, output.scsi_grown_defect_list), (Errors::Media, uncorrected)];
+    let pending = output.scsi_pending_defects.as_ref().and_then(|defects| defects.count);
+    let errors = [
+        (Errors::Pending, pending),
+        (Errors::Reallocated, output.scsi_grown_defect_list),
+        (Errors::Media, uncorrected),
+    ];
     Ok(Reading {
         problems: (!status.passed).then_some(problem).into_iter().collect(),
         has_failed_test: self_tests(output)?,

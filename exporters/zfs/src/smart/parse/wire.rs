@@ -24,14 +24,33 @@ pub(super) struct Output {
     pub(super) power_on_time: Option<PowerOn>,
     pub(super) ata_smart_attributes: Option<Table<Attribute>>,
     pub(super) ata_smart_self_test_log: Option<BTreeMap<String, Table<AtaTest>>>,
+    pub(super) ata_device_statistics: Option<Statistics>,
+    pub(super) endurance_used: Option<Endurance>,
     pub(super) nvme_smart_health_information_log: Option<NvmeHealth>,
     pub(super) nvme_self_test_log: Option<Table<Option<NvmeTest>>>,
     pub(super) scsi_grown_defect_list: Option<u64>,
+    pub(super) scsi_pending_defects: Option<Defects>,
     pub(super) scsi_error_counter_log: Option<BTreeMap<String, ScsiErrors>>,
     pub(super) scsi_percentage_used_endurance_indicator: Option<u8>,
     /// With the keys that have a number in their name: `scsi_self_test_0`, and `smartctl_0012_u` for a line that has no field.
     #[serde(flatten)]
     pub(super) rest: BTreeMap<String, Value>,
+}
+
+impl Output {
+    pub(super) fn messages(&self) -> impl Iterator<Item = &str> {
+        self.smartctl.messages.iter().map(|message| message.string.as_str())
+    }
+
+    /// The messages, and then the lines that have no field.
+    pub(super) fn lines(&self) -> impl Iterator<Item = &str> {
+        let unparsed = self.rest.iter().filter(|(key, _)| key.starts_with("smartctl_"));
+        self.messages().chain(unparsed.filter_map(|(_, line)| line.as_str()))
+    }
+
+    pub(super) fn says(&self, words: &str) -> bool {
+        self.lines().any(|line| line.contains(words))
+    }
 }
 
 #[derive(Deserialize)]
@@ -102,6 +121,41 @@ pub(super) struct Attribute {
 #[derive(Deserialize)]
 pub(super) struct Flags {
     pub(super) prefailure: bool,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Statistics {
+    #[serde(default)]
+    pub(super) pages: Vec<Page>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Page {
+    pub(super) number: u8,
+    #[serde(default)]
+    pub(super) table: Vec<Statistic>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Statistic {
+    pub(super) offset: u16,
+    pub(super) value: Option<i64>,
+    pub(super) flags: Validity,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Validity {
+    pub(super) valid: bool,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Endurance {
+    pub(super) current_percent: Option<u8>,
+}
+
+#[derive(Deserialize)]
+pub(super) struct Defects {
+    pub(super) count: Option<u64>,
 }
 
 #[derive(Deserialize)]

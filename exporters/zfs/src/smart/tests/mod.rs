@@ -202,6 +202,9 @@ impl Tools for Machine {
             }
             (Some("standby,3,5"), Some(message)) => refusal(5, message),
             (Some("standby,3,5"), None) if disk.is_asleep => refusal(3, "Device is in STANDBY mode, exit(3)"),
+            _ if option("-b") == Some("exit") && disk.output.contains("invalid SMART checksum") => {
+                refusal(4, "invalid SMART checksum")
+            }
             _ => {
                 disk.woken += usize::from(std::mem::take(&mut disk.is_asleep));
                 disk.output.clone()

@@ -50,6 +50,27 @@ fn a_log_that_cannot_be_read_once_ends_no_problem() {
 }
 
 #[test]
+fn pending_sectors_show_at_the_first_reading_and_outlast_a_boot_that_does_not_read_them() {
+    let with_wrong = |table: &str| {
+        let mut output = hard_disk("RIGPERC0002", 57);
+        output["smartctl_0019_u"] =
+            json!(format!("Warning! SMART Attribute {table} Structure error: invalid SMART checksum."));
+        output
+    };
+    let defects = sas(&json!({"scsi_pending_defects": {"count": 57}}));
+    for (first, second) in [(with_wrong("Thresholds"), with_wrong("Data")), (defects, sas(&json!({})))] {
+        let mut machine = Machine::new();
+        for (name, output) in [("sda", first), ("sdb", second)] {
+            machine.write("proc/sys/kernel/random/boot_id", name);
+            machine.plug(name, &output);
+            machine.run(4 * DAY);
+            assert_eq!(machine.samples(r#"smart_disk_errors{serial="RIGPERC0002",kind="pending"} "#), ["57"]);
+            machine.unplug(name);
+        }
+    }
+}
+
+#[test]
 fn a_disk_that_cannot_be_read_has_a_state_and_no_numbers() {
     let cut = hard_disk("WD-K7PZ", 0).to_string()[..900].to_owned();
     let denied = refusal(2, "Smartctl open device: /dev/sda failed: Permission denied");
@@ -106,7 +127,7 @@ fn the_explanation_has_every_disk() {
 Disk serial …K7PZ
   is          QEMU HARDDISK, WD-K7PZ (smartctl -a /dev/sda)
   read        10 min ago; it was not used since then, and is left alone so that it can sleep
-  health      passed
+  health      UNREADABLE SECTORS
   errors      3 reallocated, 10 pending (8 NEW)
   condition   31 °C, 1 hours of power
 

@@ -45,6 +45,7 @@ fn an_attribute_counts_only_with_a_known_name_and_a_plain_number() {
         (187, "Reported_Uncorrect", "2", Some((Errors::Read, 2))),
         (198, "Uncorrectable_Sector_Ct", "1/5000", Some((Errors::Uncorrectable, 1))),
         (199, "UDMA_CRC_Error_Count", "3118119", Some((Errors::Cable, 3_118_119))),
+        (197, "Total_Pending_Sectors", "4", Some((Errors::Read, 4))),
         (197, "Current_Pending_ECC_Cnt", "1", None),
         (198, "Host_Reads_GiB", "7000", None),
         (199, "Write_Sectors_Tot_Ct", "9", None),
@@ -122,6 +123,68 @@ fn sas_disks_and_wear_are_read() {
         read(&changed("7.4-sata", &json!({"model_name": model, "ata_smart_attributes": {"table": [one]}}))).wear
     };
     assert_eq!([wear("Samsung SSD 860 EVO"), wear("Other")], [Some(93), None]);
+}
+
+#[test]
+fn wear_is_read_from_the_standard_fields_of_any_maker() {
+    let wear = |changes: Value| read(&changed("7.4-sata", &changes)).wear;
+    let statistics = |valid: bool| {
+        let entry = json!({"offset": 8, "value": 97, "flags": {"valid": valid}});
+        json!({"ata_device_statistics": {"pages": [{"number": 7, "table": [entry]}]}})
+    };
+    assert_eq!([wear(statistics(true)), wear(statistics(false))], [Some(97), None]);
+    assert_eq!(wear(json!({"endurance_used": {"current_percent": 104}})), Some(104));
+    for (id, name, raw, expected) in [
+        (231, "SSD_Life_Left", "3", Some(97)),
+        (245, "Percent_Life_Remaining", "3", Some(97)),
+        (202, "Percent_Lifetime_Remain", "97", Some(97)),
+        (231, "SSD_Life_Left", "97", None),
+        (177, "Wear_Leveling_Count", "3", None),
+    ] {
+        let mut one = attribute(id, name, raw);
+        one["value"] = json!(3);
+        // smartctl 7.5 guesses from the same attribute.
+        for guess in [json!(null), json!({"current_percent": 97})] {
+            let found = wear(json!({"ata_smart_attributes": {"table": [one]}, "endurance_used": guess}));
+            assert_eq!(found, expected, "{name} {raw}");
+        }
+    }
+}
+
+#[test]
+fn a_count_of_errors_at_its_threshold_is_a_failure_and_age_is_not() {
+    for (id, name, is_failure) in [
+        (184, "End-to-End_Error", true),
+        (187, "Reported_Uncorrect", true),
+        (182, "Erase_Fail_Count_Total", true),
+        (193, "Load_Cycle_Count", false),
+        (191, "G-Sense_Error_Rate", false),
+        (199, "UDMA_CRC_Error_Count", false),
+    ] {
+        let mut one = attribute(id, name, "1");
+        one["when_failed"] = json!("now");
+        let found = problems(&changed("7.4-sata", &json!({"ata_smart_attributes": {"table": [one]}})));
+        assert_eq!(found == [Problem::Health], is_failure, "{name}");
+    }
+}
+
+#[test]
+fn a_wrong_checksum_costs_only_its_table() {
+    let mut output = hard_disk("A", 40);
+    output["ata_smart_attributes"]["table"][0]["when_failed"] = json!("now");
+    let whole = read(&output);
+    for (table, expected) in [
+        ("Drive Identity", whole.clone()),
+        ("SMART ATA Error Log", whole.clone()),
+        ("SMART Self-Test Log", Reading { has_failed_test: None, ..whole.clone() }),
+        ("SMART Attribute Thresholds", Reading { problems: [].into(), ..whole }),
+        ("SMART Attribute Data", Reading { has_failed_test: Some(false), ..Reading::default() }),
+    ] {
+        output["smartctl_0019_u"] = json!(format!("Warning! {table} Structure error: invalid SMART checksum."));
+        assert_eq!(read(&output), expected, "{table}");
+    }
+    output["smartctl"]["messages"] = json!([{"string": "Warning: This result is based on an Attribute check."}]);
+    assert!(matches!(answer(&output.to_string()).reading, Err(Unread::Failed(_))));
 }
 
 #[test]

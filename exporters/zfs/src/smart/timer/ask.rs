@@ -9,9 +9,9 @@ use crate::smart::config::{Config, DiskKey};
 use crate::smart::parse::{self, Answer, Scan, Unread};
 use crate::smart::readings::{Disk, State};
 
-/// Identity, assessment, attributes and logs. With `u`, the JSON has the lines that have no field, such as most errors. Data with a
-/// wrong checksum ends the output.
-const READ: [&str; 10] = ["--json=cu", "-b", "exit", "-i", "-H", "-A", "-l", "error", "-l", "selftest"];
+/// Identity, assessment, attributes and logs. With `u`, the JSON has the lines that have no field, such as most errors and
+/// the warning of a wrong checksum.
+const READ: [&str; 10] = ["--json=cu", "-i", "-H", "-A", "-l", "error", "-l", "selftest", "-l", "ssd"];
 /// Ends before any command that would wake the disk: if it is in standby, and also if it does not tell.
 const UNLESS_ASLEEP: [&str; 2] = ["-n", "standby,3,5"];
 /// The first version that knows the second number, and the standby of SAS disks.
