@@ -22,7 +22,7 @@ alerts:
         label_join(floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>,"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="AioExhausted"} and on(job,instance) (host_aio_requests and host_aio_requests_max)
       annotations:
-        condition: floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="AioExhausted",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: floor(100 * host_aio_requests / host_aio_requests_max) >= <<percent>>
   AlertmanagerNotSending:
     set: essential
     file: prometheus
@@ -281,7 +281,7 @@ alerts:
         and on(job,instance,target,item) backup_paused == 1,"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupPaused"} and on(job,instance,target,item) (backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
       annotations:
-        condition: time() - backup_deadline_timestamp_seconds > <<days>> * 86400 and on (job, instance, target, item) backup_paused == 1{{range printf `gjallarhorn:no_data{alertname="BackupPaused",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: time() - backup_deadline_timestamp_seconds > <<days>> * 86400 and on (job, instance, target, item) backup_paused == 1
   BackupScheduleRemoved:
     set: essential
     file: backup
@@ -324,7 +324,7 @@ alerts:
         and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) (gjallarhorn:held{alertname="BackupShrunk"} >= <<for_seconds>> or gjallarhorn:held{alertname="BackupShrunk"} and on(alert_id) (gjallarhorn:alert:open{alertname="BackupShrunk"} and <<fired>>)),"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
       annotations:
-        condition: 100 * backup_last_files / backup_usual_files < <<percent>> or 100 * backup_last_size_bytes / backup_usual_size_bytes < <<percent>>{{range printf `gjallarhorn:no_data{alertname="BackupShrunk",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * backup_last_files / backup_usual_files < <<percent>> or 100 * backup_last_size_bytes / backup_usual_size_bytes < <<percent>>
   BackupSpaceLow:
     set: optional
     file: backup
@@ -418,7 +418,7 @@ alerts:
         label_join(floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>,"alert_id","/","job","instance","target","item")
         or gjallarhorn:current{alertname="BackupVerifyOverdue"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
       annotations:
-        condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>{{range printf `gjallarhorn:no_data{alertname="BackupVerifyOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= <<days>>
   BackupWatchedTwice:
     set: optional
     file: backup
@@ -458,7 +458,7 @@ alerts:
         action: |-
           {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
           On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
-        condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>{{range printf `gjallarhorn:no_data{alertname="CertExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < <<days>>
         summary: |-
           {{$nodes:=query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + <<days>> * 86400` $labels.cluster $labels.file) -}}
           {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
@@ -490,7 +490,7 @@ alerts:
         label_join(max by(exported_namespace,namespace,name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>,"alert_id","/","exported_namespace","namespace","name")
         or gjallarhorn:current{alertname="CertificateNotRenewed"} and on(exported_namespace,namespace,name) (certmanager_certificate_renewal_timestamp_seconds)
       annotations:
-        condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="CertificateNotRenewed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds) > <<seconds>>
   ClusterDnsFailing:
     set: house
     file: kubernetes
@@ -522,7 +522,7 @@ alerts:
         or gjallarhorn:current{alertname="ClusterDnsFailing"} and on() (coredns_dns_responses_total
         and on() coredns_dns_responses_total offset 3m)
       annotations:
-        condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > <<percent>> and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > <<per_second>>{{range printf `gjallarhorn:no_data{alertname="ClusterDnsFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > <<percent>> and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > <<per_second>>
   ConfigRejected:
     set: house
     file: watchers
@@ -597,7 +597,7 @@ alerts:
         label_join(floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>,"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="DqliteCpuHigh"} and on(job,instance) (100 * irate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m]) < <<percent>>)
       annotations:
-        condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="DqliteCpuHigh",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= <<percent>>
   EccCorrected:
     set: house
     file: hosts
@@ -620,7 +620,7 @@ alerts:
         or (label_replace((gjallarhorn:current{alertname="EccCorrected"} >= <<for_seconds>> or gjallarhorn:current{alertname="EccCorrected"} and on(alert_id) (gjallarhorn:alert:open{alertname="EccCorrected"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3600,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="EccCorrected"}) and on(job,instance) (node_edac_correctable_errors_total
         and on(job,instance) node_edac_correctable_errors_total offset 15m)
       annotations:
-        condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>{{range printf `gjallarhorn:no_data{alertname="EccCorrected",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > <<errors>>
   EccNotReported:
     set: essential
     file: house
@@ -779,7 +779,7 @@ alerts:
         or gjallarhorn:current{alertname="HostDiskFilling"} and on(job,instance,alert_subject) (label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) node_filesystem_avail_bytes)
         or gjallarhorn:current{alertname="HostDiskFilling"} and on(job,instance,device,alert_subject) node_filesystem_avail_bytes and on(job,instance) node_filesystem_size_bytes
       annotations:
-        condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - <<percent>> / 100) < <<gibibytes>>{{range printf `gjallarhorn:no_data{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - <<percent>> / 100) < <<gibibytes>>
         summary: |-
           {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
           {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than <<percent>>% full, {{printf "%.1f" $value}} GiB left. See what is large with du
@@ -819,7 +819,7 @@ alerts:
         or gjallarhorn:current{alertname="HostDiskFull"} and on(job,instance,alert_subject) (label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) node_filesystem_avail_bytes)
         or gjallarhorn:current{alertname="HostDiskFull"} and on(job,instance,device,alert_subject) node_filesystem_avail_bytes and on(job,instance) node_filesystem_size_bytes
       annotations:
-        condition: node_filesystem_avail_bytes < <<gibibytes>> * 2^30 and 100 * node_filesystem_avail_bytes / node_filesystem_size_bytes < <<percent_free>>{{range printf `gjallarhorn:no_data{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: node_filesystem_avail_bytes < <<gibibytes>> * 2^30 and 100 * node_filesystem_avail_bytes / node_filesystem_size_bytes < <<percent_free>>
   HostInodesLow:
     set: house
     file: hosts
@@ -846,7 +846,7 @@ alerts:
         or gjallarhorn:current{alertname="HostInodesLow"} and on(job,instance,alert_subject) (label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) (node_filesystem_files_free and node_filesystem_files))
         or gjallarhorn:current{alertname="HostInodesLow"} and on(job,instance,device,alert_subject) (node_filesystem_files_free and node_filesystem_files)
       annotations:
-        condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < <<percent>>
   HostLinkSlow:
     set: house
     file: hosts
@@ -882,7 +882,7 @@ alerts:
         label_join(100 * (max by(job,instance) (node_memory_MemAvailable_bytes) + (max by(job,instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min,0)) or 0 * max by(job,instance) (node_memory_MemAvailable_bytes))) / max by(job,instance) (node_memory_MemTotal_bytes) < <<percent>>,"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="HostMemoryLow"} and on(job,instance) (node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes)
       annotations:
-        condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="HostMemoryLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < <<percent>>
   HostOutOfMemory:
     set: house
     file: hosts
@@ -912,7 +912,7 @@ alerts:
         or gjallarhorn:current{alertname="HostRebootLoop"} and on(job,instance) (node_time_seconds and node_boot_time_seconds
         and on(job,instance) node_boot_time_seconds offset 15m)
       annotations:
-        condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= <<reboots>>{{range printf `gjallarhorn:no_data{alertname="HostRebootLoop",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= <<reboots>>
   HostTooHot:
     set: house
     file: hosts
@@ -939,7 +939,7 @@ alerts:
         or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") and on(job,instance,chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
         or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,chip,alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
       annotations:
-        condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>){{range printf `gjallarhorn:no_data{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - <<degrees_below>>)
   HostUnitFailed:
     set: house
     file: hosts
@@ -1013,7 +1013,7 @@ alerts:
         or gjallarhorn:current{alertname="LeaderFlapping"} and on(cluster) (quorum_leader_changes_total
         and on(cluster) quorum_leader_changes_total offset 13m)
       annotations:
-        condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>{{range printf `gjallarhorn:no_data{alertname="LeaderFlapping",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= <<elections>>
   MainsLost:
     set: essential
     file: house
@@ -1048,7 +1048,7 @@ alerts:
         or on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>> + 1) and on(job) (gjallarhorn:held{alertname="MinioFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="MinioFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="MinioFull"} and <<fired>>)),"alert_id","/","job")
         or gjallarhorn:current{alertname="MinioFull"} and on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes))
       annotations:
-        condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="MinioFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < <<percent>>
   NodeHostnameMismatch:
     set: essential
     file: node
@@ -1161,7 +1161,7 @@ alerts:
         or gjallarhorn:current{alertname="PiClockBelowRequested"} and on(job,instance) (rpi_clock_measured_hertz{clock="arm"}
         and on(job,instance) rpi_clock_requested_hertz{clock="arm"})
       annotations:
-        condition: floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < <<percent>>{{range printf `gjallarhorn:no_data{alertname="PiClockBelowRequested",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < <<percent>>
   PiFanGone:
     set: optional
     file: pi
@@ -1205,7 +1205,7 @@ alerts:
         or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>> - 3) and on(job,instance) (gjallarhorn:held{alertname="PiHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiHot"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="PiHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
       annotations:
-        condition: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>{{range printf `gjallarhorn:no_data{alertname="PiHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > <<celsius>>
         summary: '{{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C for <<for_words>>, throttles from 80 °C. Check fan and dust'
   PiPsuWeak:
     set: optional
@@ -1243,7 +1243,7 @@ alerts:
         label_join(rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>,"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="PiRtcCellLow"} and on(job,instance) (rpi_rtc_battery_volts > 0.5)
       annotations:
-        condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>{{range printf `gjallarhorn:no_data{alertname="PiRtcCellLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < <<volts>>
   PiSamplerStale:
     set: optional
     file: pi
@@ -1267,7 +1267,7 @@ alerts:
         label_join(max by(job,instance,role,source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > <<seconds>>,"alert_id","/","job","instance","role","source")
         or gjallarhorn:current{alertname="PiSamplerStale"} and on(job,instance,role,source) (gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
       annotations:
-        condition: max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="PiSamplerStale",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > <<seconds>>
   PiSensorLost:
     set: optional
     file: pi
@@ -1316,7 +1316,7 @@ alerts:
         or on(job,instance) (rpi_supply_volts < <<volts>> + 0.05) and on(job,instance) (gjallarhorn:held{alertname="PiSupplyLow"} >= <<for_seconds>> or gjallarhorn:held{alertname="PiSupplyLow"} and on(alert_id) (gjallarhorn:alert:open{alertname="PiSupplyLow"} and <<fired>>)),"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="PiSupplyLow"} and on(job,instance) (rpi_supply_volts)
       annotations:
-        condition: max_over_time(rpi_supply_volts[5m]) < <<volts>>{{range printf `gjallarhorn:no_data{alertname="PiSupplyLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max_over_time(rpi_supply_volts[5m]) < <<volts>>
         description: The board has had less than <<volts>> V for <<for_words>>, 5 V is normal. Some boards already slow down at 4.75 V.
   PiThrottled:
     set: essential
@@ -1486,7 +1486,7 @@ alerts:
         label_join(max by(job,instance,target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>,"alert_id","/","job","instance","target")
         or gjallarhorn:current{alertname="RouterOldestUndelivered"} and on(job,instance,target) (gjallarhorn_router_oldest_undelivered_seconds)
       annotations:
-        condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="RouterOldestUndelivered",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > <<seconds>>
   RouterTargetDown:
     set: essential
     file: watching
@@ -1573,7 +1573,7 @@ alerts:
         or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartCableErrors"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartCableErrors"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartCableErrors"} and <<fired>>)),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartCableErrors"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) and on(job,instance,serial) smart_disk_info)
       annotations:
-        condition: smart_disk_errors_new{kind="cable"} >= <<errors>>{{range printf `gjallarhorn:no_data{alertname="SmartCableErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: smart_disk_errors_new{kind="cable"} >= <<errors>>
   SmartDiskFailing:
     set: essential
     file: smart
@@ -1625,7 +1625,7 @@ alerts:
         or smart_disk_temperature_celsius > <<hard_disk_celsius>> - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) (gjallarhorn:held{alertname="SmartDiskHot"} >= <<for_seconds>> or gjallarhorn:held{alertname="SmartDiskHot"} and on(alert_id) (gjallarhorn:alert:open{alertname="SmartDiskHot"} and <<fired>>)),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartDiskHot"} and on(job,instance,serial) (smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
       annotations:
-        condition: smart_disk_temperature_celsius > <<celsius>> or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on (job, instance, serial) smart_disk_info{medium="hdd"}{{range printf `gjallarhorn:no_data{alertname="SmartDiskHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: smart_disk_temperature_celsius > <<celsius>> or smart_disk_temperature_celsius > <<hard_disk_celsius>> and on (job, instance, serial) smart_disk_info{medium="hdd"}
         description: |-
           For <<for_words>> the disk has been near or outside the limit of its temperature. That shortens its life.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
           {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
@@ -1652,7 +1652,7 @@ alerts:
         * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartDiskWorn"} and on(job,instance,serial) (smart_disk_wear_ratio and on(job,instance,serial) smart_disk_info)
       annotations:
-        condition: 100 * smart_disk_wear_ratio >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="SmartDiskWorn",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * smart_disk_wear_ratio >= <<percent>>
   SmartErrorsGrowing:
     set: essential
     file: smart
@@ -1688,7 +1688,7 @@ alerts:
         label_join((max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) >= <<errors>>) * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
         or gjallarhorn:current{alertname="SmartErrorsOld"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) and on(job,instance,serial) smart_disk_info)
       annotations:
-        condition: smart_disk_errors{kind!~"cable|pending"} >= <<errors>>{{range printf `gjallarhorn:no_data{alertname="SmartErrorsOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: smart_disk_errors{kind!~"cable|pending"} >= <<errors>>
   SmartReadingOld:
     set: essential
     file: smart
@@ -1724,7 +1724,7 @@ alerts:
         or gjallarhorn:current{alertname="SmartReadingOld"} and on(job,instance,serial) (time() - smart_disk_read_timestamp_seconds < 86400
         and on(job,instance,serial) smart_disk_state{state!="failed"} and on(job,instance,serial) smart_disk_info)
       annotations:
-        condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > <<idle_days>> * 86400{{range printf `gjallarhorn:no_data{alertname="SmartReadingOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > <<idle_days>> * 86400
   SourceBlocked:
     set: essential
     file: watching
@@ -1750,7 +1750,7 @@ alerts:
         or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
         and on(job,instance,role,source,item) gjallarhorn_source_up)
       annotations:
-        condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > <<seconds>>
     - severity: warning
       wait: 60
       observed: |-
@@ -1759,7 +1759,7 @@ alerts:
         or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
         and on(job,instance,role,source,item) gjallarhorn_source_up)
       annotations:
-        condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > <<seconds>>
   SourceLost:
     set: essential
     file: watching
@@ -1802,7 +1802,7 @@ alerts:
         and on(job,instance,role) gjallarhorn_role_expected == 1
         unless on(job,instance,role,source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
       annotations:
-        condition: time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> or gjallarhorn_source_up == 0{{range printf `gjallarhorn:no_data{alertname="SourceStale",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: time() - gjallarhorn_source_last_success_timestamp_seconds > <<seconds>> or gjallarhorn_source_up == 0
   SplitView:
     set: optional
     file: quorum
@@ -1849,7 +1849,7 @@ alerts:
         quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes,"alert_id","/","job","instance")
         or gjallarhorn:current{alertname="StoreDiskLow"} and on(job,instance) (quorum_store_free_bytes and quorum_store_size_bytes)
       annotations:
-        condition: quorum_store_free_bytes < <<mebibytes>> * 2^20 or quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes{{range printf `gjallarhorn:no_data{alertname="StoreDiskLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: quorum_store_free_bytes < <<mebibytes>> * 2^20 or quorum_store_free_bytes < <<percent>> / 100 * quorum_store_size_bytes
   StoreFrozen:
     set: essential
     file: quorum
@@ -1933,7 +1933,7 @@ alerts:
         or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * <<percent>> / 100 and kubelet_volume_stats_available_bytes < 1.2 * <<gibibytes>> * 2^30)) and on(namespace,persistentvolumeclaim) (gjallarhorn:held{alertname="VolumeFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="VolumeFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="VolumeFull"} and <<fired>>)),"alert_id","/","namespace","persistentvolumeclaim")
         or gjallarhorn:current{alertname="VolumeFull"} and on(namespace,persistentvolumeclaim) (kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
       annotations:
-        condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < <<percent>>{{range printf `gjallarhorn:no_data{alertname="VolumeFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < <<percent>>
   VoterDown:
     set: essential
     file: quorum
@@ -1971,7 +1971,7 @@ alerts:
         or (label_replace((gjallarhorn:current{alertname="VoterLagging"} >= <<for_seconds>> or gjallarhorn:current{alertname="VoterLagging"} and on(alert_id) (gjallarhorn:alert:open{alertname="VoterLagging"} and <<fired>>)) and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterLagging"}) and on(job,instance,cluster) ((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
         unless on(cluster) (count by(cluster) (group by(cluster,instance) (quorum_raft_last_index)) == 1 and count by(cluster) (group by(cluster,instance) (last_over_time(quorum_raft_last_index[1d]))) > 1))
       annotations:
-        condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > <<entries>>{{range printf `gjallarhorn:no_data{alertname="VoterLagging",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > <<entries>>
   VoterNotPromoted:
     set: optional
     file: quorum
@@ -2015,7 +2015,7 @@ alerts:
         unless on(target) (changes(house_certificate_expiry_timestamp_seconds[4d]) > 0 and house_certificate_expiry_timestamp_seconds > time()),"alert_id","/","target")
         or gjallarhorn:current{alertname="WebsiteCertExpiring"} and on(target) (gjallarhorn:term:certificate_days)
       annotations:
-        condition: house_certificate_expiry_timestamp_seconds - time() < <<days>> * 86400{{range printf `gjallarhorn:no_data{alertname="WebsiteCertExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: house_certificate_expiry_timestamp_seconds - time() < <<days>> * 86400
   WebsiteDown:
     set: essential
     file: house
@@ -2112,7 +2112,7 @@ alerts:
         * on(job,instance,pool,vdev) group_left(name,serial)
         topk by(job,instance,pool,vdev) (1,zfs_disk_info) < <<times>>
       annotations:
-        condition: zfs_vdev_slowdown_ratio >= <<times>>{{range printf `gjallarhorn:no_data{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: zfs_vdev_slowdown_ratio >= <<times>>
         description: This disk keeps taking at least <<times>> times as long as the other disks of its vdev. It slows down the whole pool, and may be about to fail.
   ZfsDiskSlow:
     set: essential
@@ -2163,7 +2163,7 @@ alerts:
         or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 2) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolCapacity"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolCapacity"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolCapacity"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
       annotations:
-        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolCapacity",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>
         over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, <<percent>> % full alert cleared'
   ZfsPoolDegraded:
     set: essential
@@ -2211,7 +2211,7 @@ alerts:
         and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFillingUp"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFillingUp"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
       annotations:
-        condition: predict_linear(zfs_pool_available_bytes[4d], <<days>> * 86400) <= 0{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFillingUp",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: predict_linear(zfs_pool_available_bytes[4d], <<days>> * 86400) <= 0
   ZfsPoolFull:
     set: essential
     file: zfs
@@ -2250,7 +2250,7 @@ alerts:
         or on(job,instance,pool) (gjallarhorn:term:percent_full >= <<percent>> - 1) and on(job,instance,pool) (gjallarhorn:held{alertname="ZfsPoolFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsPoolFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsPoolFull"} and <<fired>>)),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolFull"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
       annotations:
-        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= <<percent>>
         description: The pool is full, or will be within <<hours>> hours at this rate. Then every write fails with "no space left on device".
   ZfsPoolMissing:
     set: essential
@@ -2308,7 +2308,7 @@ alerts:
         label_join(zfs_pool_txg_syncing_seconds > <<seconds>>,"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsPoolStalled"} and on(job,instance,pool) (zfs_pool_txg_syncing_seconds)
       annotations:
-        condition: zfs_pool_txg_syncing_seconds > <<seconds>>{{range printf `gjallarhorn:no_data{alertname="ZfsPoolStalled",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: zfs_pool_txg_syncing_seconds > <<seconds>>
   ZfsPoolSuspended:
     set: essential
     file: zfs
@@ -2378,7 +2378,7 @@ alerts:
         or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= <<percent>> - 5) and on(job,instance,pool,dataset) (gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} and on(alert_id) (gjallarhorn:alert:open{alertname="ZfsQuotaNearlyFull"} and <<fired>>)),"alert_id","/","job","instance","pool","dataset")
         or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota)
       annotations:
-        condition: 100 * zfs_dataset_quota_used_ratio >= <<percent>>{{range printf `gjallarhorn:no_data{alertname="ZfsQuotaNearlyFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: 100 * zfs_dataset_quota_used_ratio >= <<percent>>
         description: |-
           When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
           {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (<<percent>> - 5) / 100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
@@ -2438,7 +2438,7 @@ alerts:
         (last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1 unless on(job,instance,pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1),"alert_id","/","job","instance","pool")
         or gjallarhorn:current{alertname="ZfsScrubOverdue"} and on(job,instance,pool) (gjallarhorn:term:last_scrub)
       annotations:
-        condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= <<days>> * 86400{{range printf `gjallarhorn:no_data{alertname="ZfsScrubOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+        condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= <<days>> * 86400
   ZfsSpareFailed:
     set: essential
     file: zfs

@@ -260,18 +260,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-backup
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-backup
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup
   - alert: BackupOverdue
@@ -284,11 +281,11 @@ groups:
       action: |-
         {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
         See what is known: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
-      condition: backup_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_deadline_timestamp_seconds < time()
       description: |-
         {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}overdue backup alert cleared'
       runbook_url: /runbooks/BackupOverdue
       summary: |-
@@ -304,9 +301,9 @@ groups:
       action: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         {{if eq $kind "zfs"}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.{{end}}
-      condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupNeverSucceeded",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
       description: This backup is in the exporter's configuration, and not one good copy of it was found.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNeverSucceeded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNeverSucceeded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}missing backup alert cleared'
       runbook_url: /runbooks/BackupNeverSucceeded
       summary: |-
@@ -322,9 +319,9 @@ groups:
       action: |-
         {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
         {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
-      condition: backup_last_files == 0 or backup_last_size_bytes == 0{{range printf `gjallarhorn:no_data{alertname="BackupEmpty",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_files == 0 or backup_last_size_bytes == 0
       description: The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete the last good one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}empty backup alert cleared'
       runbook_url: /runbooks/BackupEmpty
       summary: |-
@@ -338,11 +335,11 @@ groups:
       severity: warning
     annotations:
       action: Read the log of the backup job for the first error, and start it again.
-      condition: backup_last_result{result=~"partial|failed"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupIncomplete",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
         {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
         {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
       summary: |-
@@ -356,9 +353,9 @@ groups:
       severity: warning
     annotations:
       action: 'Compare sizes and files: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. If you deleted data on purpose, {{if lt $value 1.0}}set `usual-since` of the target to that day{{else}}the alert ends after four more backups{{end}}.'
-      condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50{{range printf `gjallarhorn:no_data{alertname="BackupShrunk",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50
       description: '{{if lt $value 1.0}}Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue at its deadline.{{else}}Much of what was in the backups before is missing in the newest one.{{end}}'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}shrunken backup alert cleared'
       runbook_url: /runbooks/BackupShrunk
       summary: '{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} has {{if lt $value 1.0}}under 1{{else}}only {{$value}}{{end}} % of what is usual. Is something not mounted?'
@@ -372,11 +369,11 @@ groups:
       action: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         {{if eq $kind "velero"}}See why it was skipped: `velero backup describe NAME --details`.{{else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
-      condition: backup_part_state{state=~"missing|empty"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupPartMissing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_part_state{state=~"missing|empty"} == 1
       description: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.{{if eq $kind "velero"}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part}}, missing part alert cleared'
       runbook_url: /runbooks/BackupPartMissing
       summary: |-
@@ -390,9 +387,9 @@ groups:
       severity: warning
     annotations:
       action: If it was a mistake, create it again under the same name. Otherwise the alert ends after 2 days, or when you add the name to `retired` of the target.
-      condition: time() - backup_removed_timestamp_seconds < 2 * 86400 and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}{{range printf `gjallarhorn:no_data{alertname="BackupScheduleRemoved",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - backup_removed_timestamp_seconds < 2 * 86400 and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}
       description: Its backups are no longer expected, so nothing else tells you that they have stopped.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupScheduleRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupScheduleRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}removed schedule alert cleared'
       runbook_url: /runbooks/BackupScheduleRemoved
       summary: '{{$labels.target}}: the schedule {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}was removed, it makes no more backups. Was that you?'
@@ -406,9 +403,9 @@ groups:
       action: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         Resume it{{if eq $kind "velero"}}: `velero schedule unpause NAME`{{else if eq $kind "cronjobs"}}: set `suspend: false` in the CronJob{{end}}. If it is not needed any more, add it to `retired` of the target.
-      condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job, instance, target, item) backup_paused == 1{{range printf `gjallarhorn:no_data{alertname="BackupPaused",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job, instance, target, item) backup_paused == 1
       description: A paused schedule makes no backups and is never overdue, while its old backups may expire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPaused",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPaused",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}paused backup alert cleared'
       runbook_url: /runbooks/BackupPaused
       summary: |-
@@ -422,9 +419,9 @@ groups:
       severity: info
     annotations:
       action: If it is still needed, start it again. If not, add it to `retired` of the target.
-      condition: backup_forgotten_timestamp_seconds{reason="old"}{{range printf `gjallarhorn:no_data{alertname="BackupForgotten",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_forgotten_timestamp_seconds{reason="old"}
       description: It has made no backup for longer than `forget-after`, and raises no more alerts until it makes one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupForgotten",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupForgotten",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}forgotten backup alert cleared'
       runbook_url: /runbooks/BackupForgotten
       summary: |-
@@ -440,9 +437,9 @@ groups:
       action: |-
         Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
         {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
-      condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0{{range printf `gjallarhorn:no_data{alertname="BackupLost",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0
       description: Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or somebody who should not have access.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
       summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} are GONE. Who deleted them?'
@@ -456,9 +453,9 @@ groups:
       action: |-
         Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
         {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
-      condition: increase(backup_lost_total[1d]) > 0{{range printf `gjallarhorn:no_data{alertname="BackupLost",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(backup_lost_total[1d]) > 0
       description: Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or somebody who should not have access.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
       summary: |-
@@ -472,9 +469,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason and the command that helps: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.'
-      condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupUnreadable",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
       description: The exporter cannot read where the backups of {{$labels.target}} are. They may be fine. If this lasts until the next one is due, it counts as overdue.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: unreadable backups alert cleared'
       runbook_url: /runbooks/BackupUnreadable
       summary: |-
@@ -488,11 +485,11 @@ groups:
       severity: warning
     annotations:
       action: Give the targets fewer items (`group-by`, `exclude`, `retired`), or move some targets to a second exporter.
-      condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0{{range printf `gjallarhorn:no_data{alertname="BackupsLeftOut",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0
       description: |-
         {{range query (printf `max(backup_left_out_targets{instance=%q}) > 0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1, backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
         What is left out raises no alert if it fails.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: too many backups alert cleared'
       runbook_url: /runbooks/BackupsLeftOut
       summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}} {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run gjallarhorn-exporter explain backup'
@@ -504,9 +501,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the reason: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}, or `velero backup-location get`.'
-      condition: backup_store_available == 0{{range printf `gjallarhorn:no_data{alertname="BackupStoreUnavailable",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_store_available == 0
       description: Backups cannot be made or restored until the storage is available.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStoreUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStoreUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{$labels.store}}, unavailable storage alert cleared'
       runbook_url: /runbooks/BackupStoreUnavailable
       summary: '{{$labels.target}}: Velero cannot use its storage {{$labels.store}}, the next backup will fail. Is the server up?'
@@ -634,18 +631,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-backup-coverage
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - alert: BackupDataDropped
@@ -656,9 +650,9 @@ groups:
       severity: warning
     annotations:
       action: 'Include it again in its backup{{with $labels.target}} (target {{.}}){{end}}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
-      condition: backup_data_state{state="dropped"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupDataDropped",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_data_state{state="dropped"} == 1
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, backup alert cleared'
       runbook_url: /runbooks/BackupDataDropped
       summary: |-
@@ -672,9 +666,9 @@ groups:
       severity: info
     annotations:
       action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
-      condition: backup_data_state{state="none"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupMissing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_data_state{state="none"} == 1
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, backup alert cleared'
       runbook_url: /runbooks/BackupMissing
       summary: |-
@@ -690,9 +684,9 @@ groups:
       action: |-
         {{if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
         Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.{{else}}See the reason: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.{{end}} To do without: `coverage: {{printf "{%s" $labels.source}}: false}` below `backup`.
-      condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupCoverageUnknown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1
       description: The backups are still watched, but nobody notices {{$labels.source}} that are in none of them.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCoverageUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCoverageUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.source}}, unreadable list alert cleared'
       runbook_url: /runbooks/BackupCoverageUnknown
       summary: |-

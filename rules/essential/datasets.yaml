@@ -165,18 +165,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-datasets
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-datasets
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datasets"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datasets"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-datasets
   - alert: ZfsQuotaNearlyFull
@@ -189,11 +186,11 @@ groups:
       action: |-
         See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if $labels.persistentvolumeclaim -}}
         Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
-      condition: 100 * zfs_dataset_quota_used_ratio >= 90{{range printf `gjallarhorn:no_data{alertname="ZfsQuotaNearlyFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * zfs_dataset_quota_used_ratio >= 90
       description: |-
         When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
         {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (90 - 5) / 100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsQuotaNearlyFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsQuotaNearlyFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
         {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}, quota alert cleared
@@ -211,9 +208,9 @@ groups:
       action: |-
         Load the key: `zfs load-key {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
         {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
-      condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected{{range printf `gjallarhorn:no_data{alertname="ZfsDatasetLocked",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected
       description: Encrypted data on {{$labels.pool}} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, locked dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetLocked
       summary: |-
@@ -227,9 +224,9 @@ groups:
       severity: warning
     annotations:
       action: See whether programs have written into the empty folder. Then run `zfs mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them.
-      condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected{{range printf `gjallarhorn:no_data{alertname="ZfsDatasetUnmounted",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0 and on (job, instance, pool) zfs_pool_expected
       description: Data on {{$labels.pool}} was mounted before the last boot and is not now. Programs may start with empty folders, and backups of them copy nothing.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetUnmounted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetUnmounted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, unmounted dataset alert cleared'
       runbook_url: /runbooks/ZfsDatasetUnmounted
       summary: |-
@@ -243,9 +240,9 @@ groups:
       severity: warning
     annotations:
       action: If it was imported so to rescue data, copy the data first. Otherwise stop what uses it and run `zpool export {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} && zpool import {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
-      condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected{{range printf `gjallarhorn:no_data{alertname="ZfsPoolReadOnly",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected
       description: '{{$labels.pool}} can be read. Nothing can be written to it, and it is neither scrubbed nor resilvered.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolReadOnly",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolReadOnly",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, read-only alert cleared'
       runbook_url: /runbooks/ZfsPoolReadOnly
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is imported read-only, all writes and snapshots fail'
@@ -257,11 +254,11 @@ groups:
       severity: warning
     annotations:
       action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, delete old snapshots, or order disks.'
-      condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFillingUp",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
       description: |-
         {{$labels.pool}} has been growing for days, and every write fails when it is full.
         {{- range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d])) > 0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFillingUp",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFillingUp",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, filling up alert cleared'
       runbook_url: /runbooks/ZfsPoolFillingUp
       summary: |-

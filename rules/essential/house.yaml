@@ -211,18 +211,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house
   - alert: DiskErrors
@@ -235,9 +232,9 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Copy what you need from it first: `lsblk /dev/{{$labels.device}}` shows its folder. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
-      condition: time() - house_filesystem_last_error_timestamp_seconds < 86400{{range printf `gjallarhorn:no_data{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}}, errors alert cleared
@@ -253,9 +250,9 @@ groups:
       severity: warning
     annotations:
       action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
-      condition: house_ecc_reported == 0{{range printf `gjallarhorn:no_data{alertname="EccNotReported",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ecc_reported == 0
       description: The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that were corrected nor those that were not.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: memory driver alert cleared'
       runbook_url: /runbooks/EccNotReported
       summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver'
@@ -267,9 +264,9 @@ groups:
       severity: critical
     annotations:
       action: 'Look whether the whole house is without power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty: `systemctl poweroff`.'
-      condition: house_ups_status{status="OB"} == 1{{range printf `gjallarhorn:no_data{alertname="MainsLost",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_status{status="OB"} == 1
       description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{or $labels.ups "UPS"}}: power cut alert cleared'
       runbook_url: /runbooks/MainsLost
       summary: |-
@@ -283,9 +280,9 @@ groups:
       severity: critical
     annotations:
       action: 'Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.'
-      condition: house_ups_status{status="LB"} == 1{{range printf `gjallarhorn:no_data{alertname="UpsBatteryLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_status{status="LB"} == 1
       description: There is no mains power, and the battery lasts only for a few minutes.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{or $labels.ups "UPS"}}: low battery alert cleared'
       runbook_url: /runbooks/UpsBatteryLow
       summary: '{{or $labels.ups "UPS"}}: battery nearly empty, everything on it stops within minutes. Shut down now'
@@ -297,9 +294,9 @@ groups:
       severity: warning
     annotations:
       action: 'Order the battery for this model; most can be replaced while the UPS runs. Then start a test: `upscmd {{or $labels.ups "UPS"}} test.battery.start`.'
-      condition: house_ups_status{status="RB"} == 1{{range printf `gjallarhorn:no_data{alertname="UpsBatteryOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_status{status="RB"} == 1
       description: The UPS has tested its battery and asks for a new one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{or $labels.ups "UPS"}}: worn battery alert cleared'
       runbook_url: /runbooks/UpsBatteryOld
       summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops everything. Order a new one'
@@ -311,9 +308,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason: `gjallarhorn-exporter explain house` on {{stripPort $labels.instance}}. Most often unplugging the USB cable and plugging it in again helps.'
-      condition: house_ups_up == 0{{range printf `gjallarhorn:no_data{alertname="UpsSilent",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_up == 0
       description: Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.ups}}: silent UPS alert cleared'
       runbook_url: /runbooks/UpsSilent
       summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable'
@@ -325,9 +322,9 @@ groups:
       severity: warning
     annotations:
       action: Look at the gateway's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
-      condition: max(house_probe_success{layer="gateway"}) == 0{{range printf `gjallarhorn:no_data{alertname="GatewayDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(house_probe_success{layer="gateway"}) == 0
       description: Neither the gateway nor anything outside of the house answers.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GatewayDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GatewayDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'home: gateway alert cleared'
       runbook_url: /runbooks/GatewayDown
       summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
@@ -339,9 +336,9 @@ groups:
       severity: warning
     annotations:
       action: Look at the lights of the modem and restart it. If that does not help, ask the provider about an outage.
-      condition: max(house_probe_success{layer="internet"}) == 0{{range printf `gjallarhorn:no_data{alertname="InternetDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(house_probe_success{layer="internet"}) == 0
       description: Backups to other places, certificates and updates have to wait, and so do these messages.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="InternetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="InternetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'home: internet alert cleared'
       runbook_url: /runbooks/InternetDown
       summary: 'home: no internet, nothing outside of the house answers. Check the modem, then call the provider'
@@ -353,9 +350,9 @@ groups:
       severity: warning
     annotations:
       action: 'Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.'
-      condition: max(house_probe_success{layer="dns"}) == 0{{range printf `gjallarhorn:no_data{alertname="DnsDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(house_probe_success{layer="dns"}) == 0
       description: 'For most programs this is the same as no internet: websites do not open, and images are not pulled.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DnsDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DnsDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'home: DNS alert cleared'
       runbook_url: /runbooks/DnsDown
       summary: 'home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)'
@@ -367,9 +364,9 @@ groups:
       severity: warning
     annotations:
       action: 'See how it fails: `curl -vk https://{{$labels.target}}`. An error 502 or 503 comes from the ingress: its pod does not run.'
-      condition: house_probe_success{layer="web"} == 0{{range printf `gjallarhorn:no_data{alertname="WebsiteDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_probe_success{layer="web"} == 0
       description: It does not answer, or answers with an error.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: website alert cleared'
       runbook_url: /runbooks/WebsiteDown
       summary: '{{$labels.target}}: website does not work, internet and DNS do. Check its pod and the ingress'
@@ -381,9 +378,9 @@ groups:
       severity: warning
     annotations:
       action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.'
-      condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400{{range printf `gjallarhorn:no_data{alertname="WebsiteCertExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
       description: Certificates are renewed weeks before their end. This one was not.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: certificate alert cleared'
       runbook_url: /runbooks/WebsiteCertExpiring
       summary: |-

@@ -170,18 +170,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-microk8s
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-microk8s"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-microk8s"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-microk8s
   - alert: KubernetesDown
@@ -194,9 +191,9 @@ groups:
       action: |-
         {{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{else -}}
         On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not run `microk8s leave`, `remove-node` or `reset`.
-      condition: max(quorum_api_server_ready) == 0{{range printf `gjallarhorn:no_data{alertname="KubernetesDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(quorum_api_server_ready) == 0
       description: No API server is ready. Running pods keep running, but nothing can be started, moved or changed.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: Kubernetes down alert cleared'
       runbook_url: /runbooks/KubernetesDown
       summary: |-
@@ -212,9 +209,9 @@ groups:
       action: |-
         On {{$labels.node}}: {{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}`sudo microk8s refresh-certs -e server.crt`{{else -}}
         `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{end}}.
-      condition: max by (node) (quorum_api_server_ready) == 0{{range printf `gjallarhorn:no_data{alertname="ApiServerDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (node) (quorum_api_server_ready) == 0
       description: The API server on this node is not ready, although the host is up. Another node still has one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
       runbook_url: /runbooks/ApiServerDown
       summary: |-
@@ -228,9 +225,9 @@ groups:
       severity: warning
     annotations:
       action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On {{$labels.node}}: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd -n 50`.'
-      condition: quorum_kubernetes_node_ready == 0{{range printf `gjallarhorn:no_data{alertname="NodeNotReady",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_kubernetes_node_ready == 0
       description: Kubernetes starts its pods on other nodes, except those with a volume on this one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: {{$labels.node}}, Node not ready alert cleared'
       runbook_url: /runbooks/NodeNotReady
       summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do not run. Check kubelite and containerd there'
@@ -242,9 +239,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the versions and the order: `gjallarhorn-exporter explain quorum`. Before each node: `gjallarhorn-exporter safe-to-stop --wait NODE`.'
-      condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version){{range printf `gjallarhorn:no_data{alertname="UpgradeUnfinished",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
       description: The nodes have had different minor versions of Kubernetes for a day. What a manifest may contain depends on the node that is asked.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
       runbook_url: /runbooks/UpgradeUnfinished
       summary: |-
@@ -258,9 +255,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the versions and the order: `gjallarhorn-exporter explain quorum`. Upgrade by one minor version at a time.'
-      condition: min by (cluster) (quorum_kubernetes_version_supported) == 0{{range printf `gjallarhorn:no_data{alertname="VersionSkewUnsupported",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (cluster) (quorum_kubernetes_version_supported) == 0
       description: API servers may differ by one minor version. A worker may be up to three older than they are, and never newer.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: version skew alert cleared'
       runbook_url: /runbooks/VersionSkewUnsupported
       summary: |-
@@ -276,9 +273,9 @@ groups:
       action: |-
         {{if query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node) -}}
         Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{$labels.node}}`.{{else}}Compare the two lists: `gjallarhorn-exporter explain quorum`.{{end}}
-      condition: quorum_kubernetes_node_mismatch == 1{{range printf `gjallarhorn:no_data{alertname="NodeListMismatch",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_kubernetes_node_mismatch == 1
       description: '`kubectl get nodes` and the members of the datastore differ, so the cluster has fewer nodes than one of them shows.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeListMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeListMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       nodes: '{{$labels.node}}'
       over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
       runbook_url: /runbooks/NodeListMismatch
@@ -295,9 +292,9 @@ groups:
       action: |-
         {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "label" -}}
         Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `gjallarhorn-exporter explain quorum`.{{end}}
-      condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0{{range printf `gjallarhorn:no_data{alertname="NodeRoleLabelWrong",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
       description: A label does not change what a node does. Whoever trusts it misjudges HA, or restarts a voter as if it were a worker.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeRoleLabelWrong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeRoleLabelWrong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       nodes: '{{$labels.node}}'
       over: '{{$labels.cluster}}: {{$labels.node}}, role label alert cleared'
       runbook_url: /runbooks/NodeRoleLabelWrong

@@ -115,18 +115,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-prometheus
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-prometheus
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-prometheus"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-prometheus"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-prometheus"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-prometheus"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-prometheus
   - alert: PrometheusNotStoring
@@ -148,9 +145,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check the disk: `df -h`. The reason is in the log: `journalctl -u prometheus -n 100`.'
-      condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0{{range printf `gjallarhorn:no_data{alertname="PrometheusNotStoring",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
       description: Alerts still fire. When its disk is full, Prometheus stores nothing more, and no alert can fire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PrometheusNotStoring",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PrometheusNotStoring",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: Prometheus storage alert cleared'
       runbook_url: /runbooks/PrometheusNotStoring
       summary: '{{stripPort $labels.instance}}: Prometheus cannot compact its data, it stops storing next. Check its disk with df -h'
@@ -162,9 +159,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare the token on both sides: `gjallarhorn-router check`.'
-      condition: increase(alertmanager_notifications_failed_total[10m]) > 0{{range printf `gjallarhorn:no_data{alertname="AlertmanagerNotSending",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(alertmanager_notifications_failed_total[10m]) > 0
       description: Alertmanager has failed to deliver by {{$labels.integration}} for 15 min. It keeps trying.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AlertmanagerNotSending",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AlertmanagerNotSending",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: Alertmanager {{$labels.integration}}, failed messages alert cleared'
       runbook_url: /runbooks/AlertmanagerNotSending
       summary: '{{stripPort $labels.instance}}: Alertmanager cannot send by {{$labels.integration}}, alerts may not reach you. Read its log'

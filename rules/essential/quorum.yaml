@@ -236,18 +236,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-quorum
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-quorum
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-quorum
   - alert: SeparateCluster
@@ -260,9 +257,9 @@ groups:
       action: |-
         {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else -}}
         To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
-      condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1{{range printf `gjallarhorn:no_data{alertname="SeparateCluster",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info)) > 1
       description: Exporters report different clusters under one name. Most often a new node has not joined yet, or an old one has left.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}}, {{end}}separate cluster alert cleared'
       runbook_url: /runbooks/SeparateCluster
       summary: |-
@@ -278,9 +275,9 @@ groups:
       action: |-
         {{with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
         A start does not repair {{(first .).Labels.node}}: run `gjallarhorn-exporter explain quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
-      condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0{{range printf `gjallarhorn:no_data{alertname="QuorumLost",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
       description: Too few voters agree, or none of them is leader. Running pods keep running, but nothing can be started, moved or changed.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: lost quorum alert cleared'
       runbook_url: /runbooks/QuorumLost
       summary: |-
@@ -296,9 +293,9 @@ groups:
       action: |-
         {{if eq $labels.alarm "NOSPACE"}}Run `etcdctl compact` and `etcdctl defrag` as the runbook says
         {{- else}}Stop and replace the member as the runbook says{{end}}, then `etcdctl alarm disarm`.
-      condition: max by (cluster, alarm) (quorum_alarm) == 1{{range printf `gjallarhorn:no_data{alertname="EtcdAlarm",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster, alarm) (quorum_alarm) == 1
       description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running, but nothing can be started, moved or changed.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
       runbook_url: /runbooks/EtcdAlarm
       summary: |-
@@ -314,9 +311,9 @@ groups:
       action: |-
         {{with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
         A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `gjallarhorn-exporter explain quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `gjallarhorn-exporter safe-to-stop NODE`.
-      condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3{{range printf `gjallarhorn:no_data{alertname="QuorumNoTolerance",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster) max by (cluster) (quorum_voters) >= 3
       description: 'Just enough voters are left for a quorum.{{if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} `microk8s status` still says "high-availability: yes".{{end}}'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
       over: '{{$labels.cluster}}: lost HA alert cleared'
       runbook_url: /runbooks/QuorumNoTolerance
@@ -331,9 +328,9 @@ groups:
       severity: warning
     annotations:
       action: 'Find the reason: `gjallarhorn-exporter explain quorum`. {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on by itself.{{end}}'
-      condition: max(quorum_ha) == 0 and max(quorum_voters) < 3{{range printf `gjallarhorn:no_data{alertname="HaNotEnabled",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
       description: The cluster's datastore has fewer than three voters, so the cluster stops when one of them fails.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaNotEnabled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaNotEnabled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: HA off alert cleared'
       runbook_url: /runbooks/HaNotEnabled
       summary: |-
@@ -347,9 +344,9 @@ groups:
       severity: warning
     annotations:
       action: Trust `gjallarhorn-exporter explain quorum`, not `microk8s status`. Start the node that is down.
-      condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by (cluster) (quorum_ha) == 0{{range printf `gjallarhorn:no_data{alertname="HaStatusLies",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by (cluster) (quorum_ha) == 0
       description: '`microk8s status` says "high-availability: yes" as long as three members have the voter role, even if they are down.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
       over: '{{$labels.cluster}}: wrong HA status alert cleared'
       runbook_url: /runbooks/HaStatusLies
@@ -364,11 +361,11 @@ groups:
       severity: warning
     annotations:
       action: 'On that node: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}, or switch it on. Do not restart any other node until it is back.'
-      condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster) (quorum_voters){{range printf `gjallarhorn:no_data{alertname="VoterDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster) (quorum_voters)
       description: |-
         A voter of the cluster's datastore is not responding.
         {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} If there is a standby, it takes over within half a minute.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster $labels.cluster) | sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
       over: '{{$labels.cluster}}: voter down alert cleared'
       runbook_url: /runbooks/VoterDown
@@ -383,9 +380,9 @@ groups:
       severity: warning
     annotations:
       action: 'On {{$labels.node}}: `gjallarhorn-exporter explain quorum`. If the node is gone for good, run on another one: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}`etcdctl member remove ID`{{else}}`microk8s remove-node {{with query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster $labels.node)}}{{stripPort (first .).Labels.address}}{{else}}{{$labels.node}}{{end}} --force`{{end}}.'
-      condition: max by (node) (quorum_peer_up) == 0{{range printf `gjallarhorn:no_data{alertname="GhostMember",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (node) (quorum_peer_up) == 0
       description: A member without a vote is not responding. It cannot take the place of a voter that fails.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: member {{$labels.node}}, not responding alert cleared'
       runbook_url: /runbooks/GhostMember
       summary: |-
@@ -401,11 +398,11 @@ groups:
       action: |-
         {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
         On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
-      condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30{{range printf `gjallarhorn:no_data{alertname="CertExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30
       description: |-
         {{if eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.
         {{- else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
       runbook_url: /runbooks/CertExpiring
       summary: |-
@@ -421,9 +418,9 @@ groups:
       action: |-
         On {{stripPort $labels.instance}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else -}}
         `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
-      condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > 1024{{range printf `gjallarhorn:no_data{alertname="VoterLagging",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) - quorum_raft_last_index > 1024
       description: This voter answers on the network but does not store anything. It is no help when another voter fails.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterLagging",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterLagging",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: voter {{stripPort $labels.instance}}, disk alert cleared'
       runbook_url: /runbooks/VoterLagging
       summary: |-
@@ -439,9 +436,9 @@ groups:
       action: |-
         {{with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
         On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
-      condition: max(delta(quorum_raft_last_index[1m])) == 0{{range printf `gjallarhorn:no_data{alertname="StoreFrozen",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(delta(quorum_raft_last_index[1m])) == 0
       description: 'The cluster has a leader, but nothing has been stored for two minutes: too many voters cannot write{{if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))) (not (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: frozen datastore alert cleared'
       runbook_url: /runbooks/StoreFrozen
       summary: |-

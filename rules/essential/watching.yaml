@@ -214,18 +214,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-watching
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-watching
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-watching"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-watching"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-watching
   - alert: ExporterDown
@@ -236,9 +233,9 @@ groups:
       severity: critical
     annotations:
       action: '{{if $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}'
-      condition: up{job=~".*gjallarhorn-exporter.*"} == 0{{range printf `gjallarhorn:no_data{alertname="ExporterDown",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: up{job=~".*gjallarhorn-exporter.*"} == 0
       description: '{{if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert cleared{{else -}}
         prometheus: missing exporter job alert cleared{{end}}
@@ -254,9 +251,9 @@ groups:
       severity: warning
     annotations:
       action: '{{if $labels.instance}}Check whether the host is up: `ping {{stripPort $labels.instance}}`. If it is, run there: `systemctl status gjallarhorn-exporter`.{{else}}Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}'
-      condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"}){{range printf `gjallarhorn:no_data{alertname="ExporterDown",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
       description: '{{if $labels.instance}}Prometheus has had no answer for 10 min. The host is down or cut off, or its exporter has stopped.{{else}}No alert about pools, boards or the cluster can fire.{{end}}'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert cleared{{else -}}
         prometheus: missing exporter job alert cleared{{end}}
@@ -272,9 +269,9 @@ groups:
       severity: critical
     annotations:
       action: 'Load the module: `modprobe zfs`. If it is not found, the kernel was updated without it: `dkms autoinstall`.'
-      condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0{{range printf `gjallarhorn:no_data{alertname="RoleMissing",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
       description: This host had ZFS before, and now its kernel module is not loaded. No pool on it can be used or monitored.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
       runbook_url: /runbooks/RoleMissing
       summary: '{{stripPort $labels.instance}}: ZFS is not loaded any more, all its pools are unavailable. Run modprobe zfs'
@@ -286,9 +283,9 @@ groups:
       severity: warning
     annotations:
       action: 'See what the exporter looks for: `gjallarhorn-exporter discover`.'
-      condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0{{range printf `gjallarhorn:no_data{alertname="RoleMissing",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
       description: The exporter monitored this on the host before and does not find it now. It was removed, or a container does not see the host's files.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: missing {{$labels.role}} role alert cleared'
       runbook_url: /runbooks/RoleMissing
       summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}} role any more. Run gjallarhorn-exporter discover'
@@ -300,9 +297,9 @@ groups:
       severity: critical
     annotations:
       action: Run `dmesg -T | tail -50` and look for a disk that is named again and again. Do not run `zpool` or `zfs` yet, they would hang too.
-      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
       description: A call from the exporter to ZFS does not return ({{$labels.source}}). Most often a disk or controller neither answers nor reports an error.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: ZFS hang alert cleared'
       runbook_url: /runbooks/SourceBlocked
       summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration $value}}, a disk may be dead. Check dmesg -T'
@@ -314,9 +311,9 @@ groups:
       severity: warning
     annotations:
       action: Run `dmesg -T | tail -50` and look for errors of the disk or the firmware.
-      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
       description: A call from the exporter to the kernel does not return. Its metrics are dropped after a few minutes, and alerts that need them cannot fire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, hanging read alert cleared'
       runbook_url: /runbooks/SourceBlocked
       summary: '{{stripPort $labels.instance}}: reading {{$labels.role}} {{$labels.source}} has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg -T'
@@ -328,9 +325,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason: `gjallarhorn-exporter explain {{$labels.role}}`.'
-      condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0{{range printf `gjallarhorn:no_data{alertname="SourceStale",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or gjallarhorn_source_up == 0
       description: The exporter cannot read {{$labels.source}}. Old metrics are dropped, and alerts that need them cannot fire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, missing data alert cleared'
       runbook_url: /runbooks/SourceStale
       summary: |-
@@ -344,9 +341,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check for a kernel crash: `dmesg -T | grep -iE ''oops|BUG|killed''`. If there is none: `systemctl restart gjallarhorn-exporter`.'
-      condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1{{range printf `gjallarhorn:no_data{alertname="SourceLost",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1
       description: 'The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after a kernel crash it would hang.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, dead helper alert cleared'
       runbook_url: /runbooks/SourceLost
       summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}} {{$labels.source}} died. Check dmesg -T, then restart the exporter'
@@ -358,11 +355,11 @@ groups:
       severity: warning
     annotations:
       action: 'See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let the role watch less, or report it as a bug if that finds nothing.'
-      condition: gjallarhorn_series_dropped > 0{{range printf `gjallarhorn:no_data{alertname="SeriesLeftOut",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: gjallarhorn_series_dropped > 0
       description: |-
         {{range query (printf `topk(1, gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end -}}
         Alerts and dashboards cannot show what is not on the exporter's page.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.role}}, left-out series alert cleared'
       runbook_url: /runbooks/SeriesLeftOut
       summary: '{{stripPort $labels.instance}}: {{printf "%.0f" $value}} {{$labels.role}} series left out, alerts may be missing. Run gjallarhorn-exporter explain {{$labels.role}}'
@@ -374,9 +371,9 @@ groups:
       severity: warning
     annotations:
       action: Find the error on the rules page of Prometheus, or with `journalctl -u prometheus`.
-      condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0{{range printf `gjallarhorn:no_data{alertname="RulesFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0
       description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often because two jobs scrape the same host.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{reReplaceAll "^.*;" "" $labels.rule_group}}, failing rules alert cleared'
       runbook_url: /runbooks/RulesFailing
       summary: '{{stripPort $labels.instance}}: rules in {{reReplaceAll "^.*;" "" $labels.rule_group}} fail, alerts may be missing. Run journalctl -u prometheus'
@@ -543,18 +540,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-router
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-router
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-router"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-router"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-router"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-router"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-router
   - alert: RouterDown
@@ -565,9 +559,9 @@ groups:
       severity: critical
     annotations:
       action: 'On {{stripPort $labels.instance}}: `systemctl status gjallarhorn-router`, then `journalctl -u gjallarhorn-router -n 50`.'
-      condition: up{job=~".*gjallarhorn-router.*"} == 0{{range printf `gjallarhorn:no_data{alertname="RouterDown",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: up{job=~".*gjallarhorn-router.*"} == 0
       description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified until the router is back. This mail was sent by Alertmanager itself.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: router down alert cleared'
       runbook_url: /runbooks/RouterDown
       summary: '{{stripPort $labels.instance}}: alert router is not responding, no alert is delivered. Start gjallarhorn-router'
@@ -579,9 +573,9 @@ groups:
       severity: warning
     annotations:
       action: Open the targets page of Prometheus. The name of the job must contain `gjallarhorn-router`.
-      condition: absent(up{job=~".*gjallarhorn-router.*"}){{range printf `gjallarhorn:no_data{alertname="RouterDown",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: absent(up{job=~".*gjallarhorn-router.*"})
       description: Alerts may still be delivered, but Prometheus does not monitor the router that delivers them.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'prometheus: missing router job alert cleared'
       runbook_url: /runbooks/RouterDown
       summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check prometheus.yml'
@@ -593,9 +587,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason: `gjallarhorn-router explain`, or `journalctl -u gjallarhorn-router -n 50`.'
-      condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > 120{{range printf `gjallarhorn:no_data{alertname="RouterOldestUndelivered",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds) > 120
       description: The router cannot deliver to {{$labels.target}} at the moment. It keeps retrying and marks the message as late.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterOldestUndelivered",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterOldestUndelivered",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.target}}, late messages alert cleared'
       runbook_url: /runbooks/RouterOldestUndelivered
       summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has been waiting for {{humanizeDuration $value}}. Run gjallarhorn-router explain'
@@ -607,9 +601,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason: `journalctl -u gjallarhorn-router -n 50`. Fix the address or password, then test it: `gjallarhorn-router send-test`.'
-      condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0{{range printf `gjallarhorn:no_data{alertname="RouterTargetDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
       description: '{{$labels.target}} rejects messages for a reason that retrying does not fix: the webhook was deleted, or the password is wrong. No alert gets there until this is fixed.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.target}}, rejected messages alert cleared'
       runbook_url: /runbooks/RouterTargetDown
       summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages. Check its webhook address or password'
@@ -621,9 +615,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check whether the disk is full or read-only: `df -h /var/lib/gjallarhorn-router`, `dmesg -T | tail -50`.'
-      condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0{{range printf `gjallarhorn:no_data{alertname="RouterJournalDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0
       description: Alerts are still delivered from memory, and Alertmanager is asked to send them again. Do not restart the router until the disk works.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterJournalDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterJournalDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: router journal alert cleared'
       runbook_url: /runbooks/RouterJournalDown
       summary: '{{stripPort $labels.instance}}: alert router cannot write to disk, a restart would lose alerts. Check df -h and dmesg'
@@ -635,9 +629,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the messages and the reason: `gjallarhorn-router explain`.'
-      condition: max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])){{range printf `gjallarhorn:no_data{alertname="RouterDeadLetters",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
       description: The target rejected the message for good, or could not be reached for a whole day. Nobody was notified.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDeadLetters",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDeadLetters",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: undelivered messages alert cleared'
       runbook_url: /runbooks/RouterDeadLetters
       summary: '{{stripPort $labels.instance}}: {{$value}} {{if eq $value 1.0}}message{{else}}messages{{end}} could not be delivered, the router gave up. Run gjallarhorn-router explain'

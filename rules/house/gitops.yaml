@@ -125,18 +125,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house-gitops
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house-gitops
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-gitops"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-gitops"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-gitops"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-gitops"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-gitops
   - alert: FluxStuck
@@ -147,9 +144,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the reason: `flux get all -A --status-selector ready=false`.'
-      condition: group by (exported_namespace, name) (flux_resource_info{ready="False",suspended!="True"} or gotk_resource_info{ready="False",suspended!="true"}){{range printf `gjallarhorn:no_data{alertname="FluxStuck",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: group by (exported_namespace, name) (flux_resource_info{ready="False",suspended!="True"} or gotk_resource_info{ready="False",suspended!="true"})
       description: The cluster keeps running as it was.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="FluxStuck",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="FluxStuck",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux alert cleared'
       runbook_url: /runbooks/FluxStuck
       summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it, changes in Git have no effect. Run flux get all -A'
@@ -161,9 +158,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the reason: `argocd app get {{$labels.name}}`, or open the app in Argo CD.'
-      condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"}) == 1{{range printf `gjallarhorn:no_data{alertname="ArgoAppStuck",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"}) == 1
       description: The cluster keeps running as it was.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.name}}: Argo CD alert cleared'
       runbook_url: /runbooks/ArgoAppStuck
       summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect. Run argocd app get {{$labels.name}}'
@@ -175,9 +172,9 @@ groups:
       severity: warning
     annotations:
       action: 'Encrypt it again with `kubeseal`. If all secrets fail after a new installation, restore the old key instead: the runbook says how.'
-      condition: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"}) == -1{{range printf `gjallarhorn:no_data{alertname="SealedSecretFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"}) == -1
       description: The app that needs this secret keeps the old value, or does not start.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SealedSecretFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SealedSecretFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: sealed secret alert cleared'
       runbook_url: /runbooks/SealedSecretFailed
       summary: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: this cluster cannot decrypt the secret. Encrypt it again with kubeseal'

@@ -209,18 +209,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house-hosts
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-hosts
   - alert: HostDiskFilling
@@ -233,9 +230,9 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find where it is mounted: `findmnt {{$labels.device}}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
-      condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20{{range printf `gjallarhorn:no_data{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20
       description: There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, disk space alert cleared
@@ -251,9 +248,9 @@ groups:
       severity: warning
     annotations:
       action: 'Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`.'
-      condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < 5{{range printf `gjallarhorn:no_data{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < 5
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, too many files alert cleared
@@ -269,9 +266,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check the power supply and the cable first. Then read how the last run ended: `journalctl -b -1 -n 50`.'
-      condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= 3{{range printf `gjallarhorn:no_data{alertname="HostRebootLoop",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= 3
       description: A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: repeated reboots alert cleared'
       runbook_url: /runbooks/HostRebootLoop
       summary: '{{stripPort $labels.instance}}: rebooted {{$value}} times within an hour. Check its power supply, then its log'
@@ -283,9 +280,9 @@ groups:
       severity: warning
     annotations:
       action: 'See what uses it: `top -o %MEM`. Restart it, or give it a limit.'
-      condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < 5{{range printf `gjallarhorn:no_data{alertname="HostMemoryLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < 5
       description: When memory runs out, the kernel kills the largest program, whatever that is.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: low memory alert cleared'
       runbook_url: /runbooks/HostMemoryLow
       summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory left, the kernel kills programs next. Run top -o %MEM'
@@ -297,9 +294,9 @@ groups:
       severity: warning
     annotations:
       action: 'See which program it was: `journalctl -k -g ''killed process''`. Then check whether it runs again.'
-      condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]))) > 0{{range printf `gjallarhorn:no_data{alertname="HostOutOfMemory",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]))) > 0
       description: A program needed more memory than the host had, or more than the limit of its container.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: out of memory alert cleared'
       runbook_url: /runbooks/HostOutOfMemory
       summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}} {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed process'''
@@ -311,9 +308,9 @@ groups:
       severity: critical
     annotations:
       action: 'Stop what writes important data, and shut the host down. The log names the memory module: `journalctl -k -g EDAC`.'
-      condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0{{range printf `gjallarhorn:no_data{alertname="EccUncorrected",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0
       description: ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: memory error alert cleared'
       runbook_url: /runbooks/EccUncorrected
       summary: '{{stripPort $labels.instance}}: memory returned wrong data, files may get damaged. Shut down and replace the module'
@@ -325,9 +322,9 @@ groups:
       severity: warning
     annotations:
       action: 'See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return, replace it.'
-      condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10{{range printf `gjallarhorn:no_data{alertname="EccCorrected",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10
       description: ECC memory corrected these errors, so no data is wrong yet.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: corrected memory errors alert cleared'
       runbook_url: /runbooks/EccCorrected
       summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within a day, a module starts to fail. Reseat it'
@@ -339,9 +336,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.'
-      condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5){{range printf `gjallarhorn:no_data{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5)
       description: At its limit the device slows down or switches itself off.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} temperature alert cleared
@@ -357,9 +354,9 @@ groups:
       severity: warning
     annotations:
       action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl set-ntp true`.'
-      condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16){{range printf `gjallarhorn:no_data{alertname="HostClockNotSynced",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16)
       description: No time server has set this clock for hours. A clock that is minutes off breaks TLS, logins with codes, and the cluster.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: clock alert cleared'
       runbook_url: /runbooks/HostClockNotSynced
       summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and certificates fail when it is wrong. Run timedatectl'
@@ -371,9 +368,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read why: `journalctl -u {{$labels.name}} -n 50`. Then start it: `sudo systemctl restart {{$labels.name}}`.'
-      condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"}) == 1{{range printf `gjallarhorn:no_data{alertname="HostUnitFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"}) == 1
       description: systemd has given up on this unit. It does not start again by itself.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
       summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not run. See systemctl status {{$labels.name}}'
@@ -385,9 +382,9 @@ groups:
       severity: warning
     annotations:
       action: Replace the cable, or try another port of the switch.
-      condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d]){{range printf `gjallarhorn:no_data{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
       description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and volumes on the network get ten times slower.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{$labels.device}}, slow network alert cleared

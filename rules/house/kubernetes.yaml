@@ -177,18 +177,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house-kubernetes
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - alert: KubeNodeDown
@@ -199,9 +196,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check whether the host is up: `ping {{$labels.instance}}`. If it is, see why: `kubectl describe node {{$labels.instance}}`.'
-      condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))
       description: Kubernetes starts the pods on other nodes, except those with a volume on this one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.instance}}: lost node alert cleared'
       runbook_url: /runbooks/KubeNodeDown
       summary: '{{$labels.instance}}: Kubernetes has lost this node, its pods do not run. Check power and network'
@@ -213,9 +210,9 @@ groups:
       severity: warning
     annotations:
       action: 'See which pods were stopped: `kubectl get pods -A --field-selector status.phase=Failed`. {{if eq $labels.condition "DiskPressure"}}Then free space on the node.{{else}}Then give the largest app a limit.{{end}}'
-      condition: max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeEvicting",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))
       description: The node has less {{if eq $labels.condition "DiskPressure"}}disk space{{else}}memory{{end}} left than Kubernetes keeps in reserve. The stopped pods start elsewhere, and the next node may be full soon.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeEvicting",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeEvicting",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.instance}}: full {{if eq $labels.condition "DiskPressure"}}disk{{else}}memory{{end}}, stopped pods alert cleared'
       runbook_url: /runbooks/KubeNodeEvicting
       summary: '{{$labels.instance}}: Kubernetes stops pods on this node, because its {{if eq $labels.condition "DiskPressure"}}disk is full. Delete files{{else}}memory is full. Move an app away{{end}}'
@@ -227,9 +224,9 @@ groups:
       severity: warning
     annotations:
       action: '`kubectl -n {{$labels.namespace}} get pods`, then `kubectl -n {{$labels.namespace}} describe pod NAME`: the last lines say why it does not run.'
-      condition: kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0{{range printf `gjallarhorn:no_data{alertname="AppDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0
       description: None of its pods is ready, so nobody can use it.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
       runbook_url: /runbooks/AppDown
       summary: |-
@@ -243,9 +240,9 @@ groups:
       severity: warning
     annotations:
       action: 'See why the new pod does not start: `kubectl -n {{$labels.namespace}} get pods`. To go back: `kubectl -n {{$labels.namespace}} rollout undo deployment {{$labels.app}}`, or revert the change in Git.'
-      condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"} == 1, "app", "$1", "deployment", "(.+)")){{range printf `gjallarhorn:no_data{alertname="AppUpdateFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"} == 1, "app", "$1", "deployment", "(.+)"))
       description: Nobody notices yet. If the old pod stops, for example at a reboot, the app is down.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppUpdateFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppUpdateFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.app}}: failed update alert cleared'
       runbook_url: /runbooks/AppUpdateFailed
       summary: '{{$labels.namespace}}/{{$labels.app}}: the new version does not start, the old one still runs. Run kubectl -n {{$labels.namespace}} get pods'
@@ -259,9 +256,9 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Compare its use with its limit: `kubectl -n {{$labels.namespace}} top pod {{$labels.pod}}`. Then raise `resources.limits.memory`.
-      condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1{{range printf `gjallarhorn:no_data{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
       description: Kubernetes has started it again. If it always needs that much, this repeats.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" "" $labels.pod}}: out of memory alert cleared'
       runbook_url: /runbooks/AppOutOfMemory
       summary: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" "" $labels.pod}}: was killed, it needs more memory than its limit. Raise the limit'
@@ -273,9 +270,9 @@ groups:
       severity: warning
     annotations:
       action: 'Delete something in the app, or make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.'
-      condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5{{range printf `gjallarhorn:no_data{alertname="VolumeFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5
       description: A database on a full volume stops, and may not start again before there is space.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: full volume alert cleared'
       runbook_url: /runbooks/VolumeFull
       summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is almost full ({{printf "%.0f" $value}}% left), its app stops next. Make it larger'
@@ -287,9 +284,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the log of the last run: `kubectl -n {{$labels.namespace}} get jobs`, then `kubectl -n {{$labels.namespace}} logs job/NAME`.'
-      condition: max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1){{range printf `gjallarhorn:no_data{alertname="CronJobFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1)
       description: This CronJob was started, and has not succeeded since.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CronJobFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CronJobFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.cronjob}}: failing job alert cleared'
       runbook_url: /runbooks/CronJobFailing
       summary: |-
@@ -303,9 +300,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the log: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail 50`. Most often the server that it forwards to does not respond.'
-      condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > 0.2{{range printf `gjallarhorn:no_data{alertname="ClusterDnsFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > 0.2
       description: CoreDNS cannot answer (SERVFAIL). Apps that need another name than those in the cluster fail or get slow.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ClusterDnsFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ClusterDnsFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'cluster: failing DNS alert cleared'
       runbook_url: /runbooks/ClusterDnsFailing
       summary: 'cluster: {{printf "%.0f" $value}}% of DNS queries fail, apps lose their connections. Check the DNS server of your network'

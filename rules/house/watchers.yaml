@@ -110,18 +110,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house-watchers
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-watchers"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house-watchers
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-watchers"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-watchers"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-watchers"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-watchers
   - alert: ConfigRejected
@@ -132,9 +129,9 @@ groups:
       severity: warning
     annotations:
       action: 'Find the mistake: `promtool check config /etc/prometheus/prometheus.yml`, or `amtool check-config /etc/prometheus/alertmanager.yml`.'
-      condition: min by (job, instance) (prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful) == 0{{range printf `gjallarhorn:no_data{alertname="ConfigRejected",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (job, instance) (prometheus_config_last_reload_successful or alertmanager_config_last_reload_successful) == 0
       description: New rules and targets are not in use. After a restart, the program will not start at all.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ConfigRejected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ConfigRejected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.job}}, rejected configuration alert cleared'
       runbook_url: /runbooks/ConfigRejected
       summary: '{{stripPort $labels.instance}}: {{$labels.job}} rejected its new configuration, the old one is in use. Read its log'
@@ -146,9 +143,9 @@ groups:
       severity: warning
     annotations:
       action: The targets page of Prometheus (`/targets`) has the error. Start the exporter, or remove the target from `prometheus.yml`.
-      condition: max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0 unless on (job) up{job=~"kubelet|apiserver"} == 1{{range printf `gjallarhorn:no_data{alertname="ScrapeFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0 unless on (job) up{job=~"kubelet|apiserver"} == 1
       description: Prometheus has had no metrics from this target for 15 min.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ScrapeFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ScrapeFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.job}}, failing scrape alert cleared'
       runbook_url: /runbooks/ScrapeFailing
       summary: '{{stripPort $labels.instance}}: {{$labels.job}} does not respond to Prometheus, its alerts cannot fire. Is it running?'

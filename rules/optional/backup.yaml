@@ -189,18 +189,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-backup-optional
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-optional"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-optional"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup-optional
   - alert: BackupTakesTooLong
@@ -211,9 +208,9 @@ groups:
       severity: warning
     annotations:
       action: 'Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.'
-      condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupTakesTooLong",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time()
       description: The next backup cannot start, or runs beside this one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}long backup run alert cleared'
       runbook_url: /runbooks/BackupTakesTooLong
       summary: |-
@@ -227,9 +224,9 @@ groups:
       severity: warning
     annotations:
       action: Compare `date` on the host that makes the backup and on {{stripPort $labels.instance}}. Correct the clock, then delete the backup with the wrong time.
-      condition: backup_in_future_timestamp_seconds - time() > 0{{range printf `gjallarhorn:no_data{alertname="BackupInFuture",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_in_future_timestamp_seconds - time() > 0
       description: It does not count before its time has come, so the backup may be reported as overdue.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}backup in the future alert cleared'
       runbook_url: /runbooks/BackupInFuture
       summary: |-
@@ -245,9 +242,9 @@ groups:
       action: |-
         {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy.{{else}}`restic unlock` removes the locks of programs that do not run any more, and no others.{{end}}
-      condition: backup_stale_locks > 0{{range printf `gjallarhorn:no_data{alertname="BackupStaleLock",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_stale_locks > 0
       description: A run was interrupted and did not clean up.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: stale lock alert cleared'
       runbook_url: /runbooks/BackupStaleLock
       summary: |-
@@ -261,9 +258,9 @@ groups:
       severity: warning
     annotations:
       action: See what uses the space, then delete old backups with the tool that made them, or add a disk.
-      condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d)){{range printf `gjallarhorn:no_data{alertname="BackupSpaceLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
       description: The backups stop when the disk is full.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: low backup space alert cleared'
       runbook_url: /runbooks/BackupSpaceLow
       summary: '{{$labels.target}}: {{humanize1024 $value}}B left for backups, full within a week at this rate. Make room'
@@ -275,9 +272,9 @@ groups:
       severity: warning
     annotations:
       action: Read the log of the verification. Make a new backup on another disk before you repair anything.
-      condition: backup_verify_failed_timestamp_seconds > 0{{range printf `gjallarhorn:no_data{alertname="BackupVerifyFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_verify_failed_timestamp_seconds > 0
       description: The stored data is damaged, or the verification itself did not work.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: failed verification alert cleared'
       runbook_url: /runbooks/BackupVerifyFailed
       summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable. Read the log of its job'
@@ -289,9 +286,9 @@ groups:
       severity: warning
     annotations:
       action: 'Start the verification by hand: `gjallarhorn-exporter run --target {{$labels.target}} --event verify -- COMMAND`. Then see why its timer did not.'
-      condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35{{range printf `gjallarhorn:no_data{alertname="BackupVerifyOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
       description: Damaged backups look good until somebody reads them.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: overdue verification alert cleared'
       runbook_url: /runbooks/BackupVerifyOverdue
       summary: '{{$labels.target}}: backups were last verified {{$value}} days ago. Verify them again'
@@ -303,9 +300,9 @@ groups:
       severity: warning
     annotations:
       action: '`journalctl -u gjallarhorn-exporter | grep snapshot` on {{stripPort $labels.instance}} names them. Then `restic check`.'
-      condition: backup_unreadable_snapshots > 0{{range printf `gjallarhorn:no_data{alertname="BackupDamaged",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_unreadable_snapshots > 0
       description: These snapshots cannot be restored. Where some files are damaged, others may be.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: damaged snapshots alert cleared'
       runbook_url: /runbooks/BackupDamaged
       summary: '{{$labels.target}}: {{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing. Run restic check'
@@ -317,9 +314,9 @@ groups:
       severity: info
     annotations:
       action: Ask Prometheus for `backup_target_info{kind="{{$labels.kind}}"}` to see which they are. Remove the target from `/etc/gjallarhorn/exporter.yaml` on all but one.
-      condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1{{range printf `gjallarhorn:no_data{alertname="BackupWatchedTwice",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1
       description: Each of these exporters watches the backups of the whole cluster.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.kind}}: watched twice alert cleared'
       runbook_url: /runbooks/BackupWatchedTwice
       summary: '{{$labels.kind}}: {{$value}} exporters report the same backups, so each alert is sent {{$value}} times. Keep one'
@@ -331,9 +328,9 @@ groups:
       severity: warning
     annotations:
       action: 'See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.'
-      condition: sum by (asset) (backup_asset_fresh_copies) < max by (asset) (backup_asset_needed_copies){{range printf `gjallarhorn:no_data{alertname="BackupCopiesMissing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: sum by (asset) (backup_asset_fresh_copies) < max by (asset) (backup_asset_needed_copies)
       description: A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopiesMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopiesMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.asset}}: missing copies alert cleared'
       runbook_url: /runbooks/BackupCopiesMissing
       summary: |-

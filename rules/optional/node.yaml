@@ -124,18 +124,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-node-optional
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-node-optional
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-node-optional"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-node-optional"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-node-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-node-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-node-optional
   - alert: NodeSwapWillReturn
@@ -146,9 +143,9 @@ groups:
       severity: info
     annotations:
       action: 'Disable what turns it on: `gjallarhorn-exporter explain node` names it, the runbook has the commands.'
-      condition: node_conformity_ok{check="swap_stays_off"} == 0{{range printf `gjallarhorn:no_data{alertname="NodeSwapWillReturn",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: node_conformity_ok{check="swap_stays_off"} == 0
       description: Swap is off now, but something on this host turns it on at boot.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapWillReturn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: swap after reboot alert cleared'
       runbook_url: /runbooks/NodeSwapWillReturn
       summary: |-
@@ -162,9 +159,9 @@ groups:
       severity: warning
     annotations:
       action: 'On all but one: `rm /etc/machine-id /var/lib/dbus/machine-id`, then `systemd-machine-id-setup` and reboot.'
-      condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1{{range printf `gjallarhorn:no_data{alertname="NodeMachineIdDuplicate",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: count by (machine_id_hash) (group by (instance, machine_id_hash) (node_conformity_info{machine_id_hash!=""})) > 1
       description: An SD card was copied together with its machine-id. DHCP, journald and some cluster software take such hosts for one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMachineIdDuplicate",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'machine-id: {{$labels.machine_id_hash}}, duplicate alert cleared'
       runbook_url: /runbooks/NodeMachineIdDuplicate
       summary: |-
@@ -178,9 +175,9 @@ groups:
       severity: warning
     annotations:
       action: '{{if eq $labels.check "cgroup_memory"}}Add `cgroup_enable=memory` to the end of the only line in `/boot/firmware/cmdline.txt`, then reboot.{{else}}Choose the kernel in `/boot/firmware/config.txt`: `arm_64bit=1`, and `kernel=kernel8.img` for a page size of 4 KiB. Then reboot.{{end}}'
-      condition: node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0{{range printf `gjallarhorn:no_data{alertname="NodeNotConform",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: node_conformity_ok{check=~"cgroup_memory|page_size_expected|kernel_64bit"} == 0
       description: The kernel of this host runs with a setting that causes problems for Kubernetes. Changing it needs a reboot.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotConform",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotConform",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{reReplaceAll "_" " " $labels.check}} alert cleared'
       runbook_url: /runbooks/NodeNotConform
       summary: |-

@@ -210,18 +210,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-pi-optional
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi-optional"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi-optional"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-pi-optional
   - alert: PiUnderVoltageSinceBoot
@@ -232,9 +229,9 @@ groups:
       severity: info
     annotations:
       action: Check the cable first, then the power supply, then USB disks.
-      condition: rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1 unless rpi_throttle_events_total{condition="under_voltage"} > 0{{range printf `gjallarhorn:no_data{alertname="PiUnderVoltageSinceBoot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: rpi_throttle_occurred_since_boot{condition="under_voltage"} == 1 unless rpi_throttle_events_total{condition="under_voltage"} > 0
       description: The firmware records that the voltage was too low at least once since boot. The exporter itself has seen no drop.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltageSinceBoot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: voltage drop at boot alert cleared'
       runbook_url: /runbooks/PiUnderVoltageSinceBoot
       summary: '{{stripPort $labels.instance}}: voltage dropped at least once since boot, before the exporter started. Check the cable'
@@ -246,9 +243,9 @@ groups:
       severity: warning
     annotations:
       action: 'Find the cause: `gjallarhorn-exporter explain pi`. It is heat, the power supply or a limit in the firmware.'
-      condition: floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < 80{{range printf `gjallarhorn:no_data{alertname="PiClockBelowRequested",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(100 * max by (job, instance) (rpi_clock_measured_hertz{clock="arm"}) / on (job, instance) max by (job, instance) (rpi_clock_requested_hertz{clock="arm"})) < 80
       description: Linux asked for a clock speed and shows it in every tool, but the firmware measures a lower one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiClockBelowRequested",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiClockBelowRequested",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: CPU clock alert cleared'
       runbook_url: /runbooks/PiClockBelowRequested
       summary: '{{stripPort $labels.instance}}: CPU runs at {{$value}} % of the clock speed that Linux asked for. Check heat and power'
@@ -260,9 +257,9 @@ groups:
       severity: warning
     annotations:
       action: Clean the fan and vents, and check that the fan spins.
-      condition: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75{{range printf `gjallarhorn:no_data{alertname="PiHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75
       description: A few degrees more, and the firmware slows the CPU down.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: warm CPU alert cleared'
       runbook_url: /runbooks/PiHot
       summary: '{{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C for 10 min, throttles from 80 °C. Check fan and dust'
@@ -274,9 +271,9 @@ groups:
       severity: info
     annotations:
       action: Cool the board, or set `temp_soft_limit=70` in `/boot/firmware/config.txt` and reboot.
-      condition: rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80){{range printf `gjallarhorn:no_data{alertname="PiSoftTempLimit",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on (job, instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or max by (job, instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
       description: The 3B+ and 3A+ slow down at 60 °C so that they need no heat sink.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSoftTempLimit",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSoftTempLimit",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: soft temperature limit alert cleared'
       runbook_url: /runbooks/PiSoftTempLimit
       summary: '{{stripPort $labels.instance}}: soft temperature limit reached, CPU runs at 1.2 GHz. Raise the limit or cool the board'
@@ -288,9 +285,9 @@ groups:
       severity: warning
     annotations:
       action: Look at the fan. If it does not spin, check its plug and whether something blocks it.
-      condition: rpi_fan_stalled == 1{{range printf `gjallarhorn:no_data{alertname="PiFanStalled",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: rpi_fan_stalled == 1
       description: The fan is switched on but has not turned for a minute, and the CPU is getting warmer.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: fan {{$labels.fan}}, not spinning alert cleared'
       runbook_url: /runbooks/PiFanStalled
       summary: '{{stripPort $labels.instance}}: fan {{$labels.fan}} is not spinning and the CPU gets warmer. Check its plug'
@@ -302,9 +299,9 @@ groups:
       severity: warning
     annotations:
       action: 'Push the plug in until it clicks, then reboot: the fan is only detected at boot.'
-      condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1{{range printf `gjallarhorn:no_data{alertname="PiFanGone",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: rpi_fan_expected == 0 and max_over_time(rpi_fan_expected[1d]) == 1
       description: This board had a fan within the last day and has now booted without it.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiFanGone",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: missing fan alert cleared'
       runbook_url: /runbooks/PiFanGone
       summary: '{{stripPort $labels.instance}}: fan was not detected at boot, nothing cools this board. Check its plug, then reboot'
@@ -316,9 +313,9 @@ groups:
       severity: warning
     annotations:
       action: Use a shorter cable, or give the USB disks their own power supply.
-      condition: max_over_time(rpi_supply_volts[5m]) < 4.8{{range printf `gjallarhorn:no_data{alertname="PiSupplyLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max_over_time(rpi_supply_volts[5m]) < 4.8
       description: The board has had less than 4.8 V for 10 min, 5 V is normal. Some boards already slow down at 4.75 V.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSupplyLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSupplyLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: low supply voltage alert cleared'
       runbook_url: /runbooks/PiSupplyLow
       summary: '{{stripPort $labels.instance}}: power supply at {{printf "%.2f" $value}} V, the CPU slows down at 4.63 V. Check the cable'
@@ -330,9 +327,9 @@ groups:
       severity: info
     annotations:
       action: 'Use a USB-PD power supply with 5 V and 5 A. If a HAT powers the board: set `usb_max_current_enable=1` in `/boot/firmware/config.txt`.'
-      condition: rpi_psu_max_current_amperes < 5 unless on (job, instance) rpi_usb_max_current_enabled == 1{{range printf `gjallarhorn:no_data{alertname="PiPsuWeak",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: rpi_psu_max_current_amperes < 5 unless on (job, instance) rpi_usb_max_current_enabled == 1
       description: This is what the power supply and the board agreed on at boot. A board that is powered through its pins always shows 3 A.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiPsuWeak",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiPsuWeak",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: weak charger alert cleared'
       runbook_url: /runbooks/PiPsuWeak
       summary: '{{stripPort $labels.instance}}: power supply gives {{$value}} A instead of 5 A, USB is limited to 600 mA. Use the 27 W supply'
@@ -344,9 +341,9 @@ groups:
       severity: warning
     annotations:
       action: '{{if eq $labels.cause "over_temperature"}}Check fan, dust and airflow.{{else}}Check the cable first, then the power supply, then USB disks.{{end}}'
-      condition: max by (job, instance, cause) (rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"}) == 1 and on (job, instance) time() - node_conformity_boot_timestamp_seconds < 3600{{range printf `gjallarhorn:no_data{alertname="PiResetByPower",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, cause) (rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"}) == 1 and on (job, instance) time() - node_conformity_boot_timestamp_seconds < 3600
       description: The board's power chip records why it last reset the board.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiResetByPower",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiResetByPower",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: reset alert cleared'
       runbook_url: /runbooks/PiResetByPower
       summary: '{{stripPort $labels.instance}}: reset by {{reReplaceAll "_" "-" $labels.cause}}. {{if eq $labels.cause "over_temperature"}}Check fan and dust{{else}}Check cable and power supply{{end}}'
@@ -358,9 +355,9 @@ groups:
       severity: info
     annotations:
       action: Replace the battery (ML-2020 if it gets charged). Never charge a battery that is not rechargeable.
-      condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4{{range printf `gjallarhorn:no_data{alertname="PiRtcCellLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4
       description: The battery that keeps the clock running while the board is off is almost empty.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiRtcCellLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: clock battery alert cleared'
       runbook_url: /runbooks/PiRtcCellLow
       summary: '{{stripPort $labels.instance}}: clock battery at {{printf "%.1f" $value}} V, the time is lost without power. Replace it'
@@ -372,9 +369,9 @@ groups:
       severity: warning
     annotations:
       action: 'See the reason and the fix: `gjallarhorn-exporter explain pi`.'
-      condition: max by (job, instance, role, source) (gjallarhorn_source_up{role="pi"}) == 0 and max by (job, instance, role, source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1{{range printf `gjallarhorn:no_data{alertname="PiSensorLost",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, role, source) (gjallarhorn_source_up{role="pi"}) == 0 and max by (job, instance, role, source) (max_over_time(gjallarhorn_source_up{role="pi"}[1d])) == 1
       description: Without this sensor its alerts cannot fire. After a kernel update the usual cause is the permissions of a device.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSensorLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSensorLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.source}}, lost sensor alert cleared'
       runbook_url: /runbooks/PiSensorLost
       summary: '{{stripPort $labels.instance}}: {{$labels.source}} cannot be read any more. Run gjallarhorn-exporter explain pi'
@@ -386,9 +383,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check whether the firmware hangs: `dmesg -T | tail`, then `gjallarhorn-exporter explain pi`.'
-      condition: max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > 30{{range printf `gjallarhorn:no_data{alertname="PiSamplerStale",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, role, source) (timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > 30
       description: The exporter reads this board once a second between scrapes. That has stopped, so its metrics are out of date.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSamplerStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiSamplerStale",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: stuck sampler alert cleared'
       runbook_url: /runbooks/PiSamplerStale
       summary: '{{stripPort $labels.instance}}: no sample for {{humanizeDuration $value}}, voltage drops are not counted. Check dmesg -T'

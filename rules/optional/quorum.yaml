@@ -231,18 +231,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-quorum-optional
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum-optional"}[1ms])))
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum-optional"}[1ms])))
       * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-quorum-optional
   - alert: VoterNotPromoted
@@ -253,9 +250,9 @@ groups:
       severity: warning
     annotations:
       action: 'Read the log on the leader: `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`. The usual causes are port 19001 and the certificate.'
-      condition: max by (cluster) (quorum_members_online{role="standby"}) > 0 and on (cluster) max by (cluster) (quorum_voters_online) < 3{{range printf `gjallarhorn:no_data{alertname="VoterNotPromoted",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster) (quorum_members_online{role="standby"}) > 0 and on (cluster) max by (cluster) (quorum_voters_online) < 3
       description: The leader should replace a failed voter with a standby within half a minute, and has not done so.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterNotPromoted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterNotPromoted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: standby not promoted alert cleared'
       runbook_url: /runbooks/VoterNotPromoted
       summary: '{{$labels.cluster}}: fewer than 3 voters, {{$value}} {{if eq $value 1.0}}standby is{{else}}standbys are{{end}} not promoted. Check the leader''s log'
@@ -267,9 +264,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check the nodes that were leader: `iostat -x 5 3`, `top`, `free -m`. The usual causes are swap and slow SD cards.'
-      condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= 4{{range printf `gjallarhorn:no_data{alertname="LeaderFlapping",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(max by (cluster) (increase(quorum_leader_changes_total[15m]))) >= 4
       description: The cluster keeps losing its leader because it answers too late, most often because of its disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="LeaderFlapping",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: frequent elections alert cleared'
       runbook_url: /runbooks/LeaderFlapping
       summary: '{{$labels.cluster}}: {{$value}} leader elections in 15 min, each stops all writes for seconds. Check disks and load'
@@ -281,9 +278,9 @@ groups:
       severity: critical
     annotations:
       action: Run `gjallarhorn-exporter explain quorum` on every node and compare. Do not restart any node.
-      condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1{{range printf `gjallarhorn:no_data{alertname="SplitView",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: count(group by (member) (quorum_leader_info)) > 1 or max(quorum_leaders_claimed) > 1
       description: Exporters on different nodes see different leaders. Usually only one of them can store anything; if both do, the changes of one get lost.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SplitView",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: several leaders alert cleared'
       runbook_url: /runbooks/SplitView
       summary: '{{$labels.cluster}}: {{$value}} nodes are seen as leader, the cluster may be split. Check the network'
@@ -295,9 +292,9 @@ groups:
       severity: warning
     annotations:
       action: 'On {{stripPort $labels.instance}}: `nc -vz {{$labels.node}} {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}2379{{else}}19001{{end}}` and `ip route get {{$labels.node}}`.'
-      condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up) == 1{{range printf `gjallarhorn:no_data{alertname="PartialPartition",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_peer_up == 0 and on (cluster, peer) max by (cluster, peer) (quorum_peer_up) == 1
       description: The connection between two members is blocked. The cluster may stop when the leader changes.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PartialPartition",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: {{stripPort $labels.instance}} to {{$labels.node}}, connection alert cleared'
       runbook_url: /runbooks/PartialPartition
       summary: '{{$labels.cluster}}: {{stripPort $labels.instance}} cannot reach {{$labels.node}}, other nodes can. Check firewall and route'
@@ -309,9 +306,9 @@ groups:
       severity: warning
     annotations:
       action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd''s log{{else}}`journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`{{end}}.'
-      condition: max by (cluster, node) (quorum_peer_table_differs) == 1{{range printf `gjallarhorn:no_data{alertname="RoleTableDiffers",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster, node) (quorum_peer_table_differs) == 1
       description: A voter or standby should have the leader's member list within seconds.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleTableDiffers",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: {{$labels.node}}, member list alert cleared'
       runbook_url: /runbooks/RoleTableDiffers
       summary: '{{$labels.cluster}}: {{$labels.node}} has a different member list than the leader, it may be behind. Check its log'
@@ -323,9 +320,9 @@ groups:
       severity: warning
     annotations:
       action: 'On {{$labels.node}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}stop etcd{{else}}`microk8s leave`{{end}}.'
-      condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 1{{range printf `gjallarhorn:no_data{alertname="RemovedNodeRunning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster, node) (quorum_peer_member) == 0 and on (cluster, node) max by (cluster, node) (quorum_peer_up) == 1
       description: The node is running, but the leader does not list it as a member.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RemovedNodeRunning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: {{$labels.node}}, removed node alert cleared'
       runbook_url: /runbooks/RemovedNodeRunning
       summary: '{{$labels.cluster}}: {{$labels.node}} was removed but is still running, its pods are not managed. Run leave there'
@@ -337,9 +334,9 @@ groups:
       severity: info
     annotations:
       action: 'See which node is in which domain: `gjallarhorn-exporter explain quorum`. Three domains with one voter each survive the loss of one.'
-      condition: max by (cluster) (quorum_domain_loss_tolerable) == 0 and on (cluster) max by (cluster) (quorum_failure_domains) > 1{{range printf `gjallarhorn:no_data{alertname="DomainNotTolerated",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (cluster) (quorum_domain_loss_tolerable) == 0 and on (cluster) max by (cluster) (quorum_failure_domains) > 1
       description: Even with all nodes up, the cluster loses its quorum when the domain with the most voters fails.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DomainNotTolerated",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: failure domain alert cleared'
       runbook_url: /runbooks/DomainNotTolerated
       summary: '{{$labels.cluster}}: losing one failure domain stops the cluster, it has too many voters. Spread them'
@@ -351,9 +348,9 @@ groups:
       severity: warning
     annotations:
       action: 'Compare them: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}`sha256sum` of etcd''s authority{{else}}`sha256sum /var/snap/microk8s/current/var/kubernetes/backend/cluster.crt`{{end}} on each node.'
-      condition: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"} unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""})) > 1{{range printf `gjallarhorn:no_data{alertname="CertMismatch",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: count by (cluster) (count by (cluster, fingerprint) (quorum_certificate_info unless on (job, instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"} unless on (cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""})) > 1
       description: All nodes of a cluster need the same {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}authority{{else}}certificate and key{{end}}.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.cluster}}: different certificates alert cleared'
       runbook_url: /runbooks/CertMismatch
       summary: '{{$labels.cluster}}: nodes have {{$value}} different cluster certificates and reject each other. Copy one to all'
@@ -365,9 +362,9 @@ groups:
       severity: warning
     annotations:
       action: 'See what takes up the space: `du -xh / | sort -h | tail -20`. Delete unused images: `microk8s ctr images prune --all`.'
-      condition: quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes{{range printf `gjallarhorn:no_data{alertname="StoreDiskLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_store_free_bytes < 256 * 2^20 or quorum_store_free_bytes < 5 / 100 * quorum_store_size_bytes
       description: dqlite needs space for its log. When the disk is full, this voter still answers but stores nothing.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreDiskLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreDiskLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: datastore disk space alert cleared'
       runbook_url: /runbooks/StoreDiskLow
       summary: '{{stripPort $labels.instance}}: {{humanize1024 $value}}B left on the datastore''s disk, this voter fails when it is full. Free up space'
@@ -379,9 +376,9 @@ groups:
       severity: warning
     annotations:
       action: 'Check the disk: `smartctl -a DISK`, or `dmesg -T | grep -i mmc` for an SD card. Then delete the `corrupt-*` files.'
-      condition: quorum_store_corrupt_files > 0{{range printf `gjallarhorn:no_data{alertname="StoreCorrupt",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_store_corrupt_files > 0
       description: dqlite renamed the damaged file and copied its content from another node. The disk may do it again.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreCorrupt",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: corrupt datastore files alert cleared'
       runbook_url: /runbooks/StoreCorrupt
       summary: '{{stripPort $labels.instance}}: dqlite found {{$value}} corrupt {{if eq $value 1.0}}file{{else}}files{{end}} and repaired the datastore. Check the disk'
@@ -393,9 +390,9 @@ groups:
       severity: warning
     annotations:
       action: Do not restart this node now. When the other voters are up, let it leave the cluster and join again (runbook).
-      condition: quorum_store_gaps > 0{{range printf `gjallarhorn:no_data{alertname="StoreGap",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_store_gaps > 0
       description: Log entries are missing on the disk of this node.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreGap",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: datastore log gap alert cleared'
       runbook_url: /runbooks/StoreGap
       summary: '{{stripPort $labels.instance}}: datastore log has a gap, dqlite may not start again. Do not restart this node'
@@ -407,9 +404,9 @@ groups:
       severity: warning
     annotations:
       action: Compare `info.yaml` in `/var/snap/microk8s/current/var/kubernetes/backend` with `ip addr`. Give the node its old address back.
-      condition: quorum_identity_ok == 0{{range printf `gjallarhorn:no_data{alertname="IdentityBroken",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: quorum_identity_ok == 0
       description: The cluster files on this node do not match its address or its membership.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="IdentityBroken",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: node identity alert cleared'
       runbook_url: /runbooks/IdentityBroken
       summary: |-
@@ -423,9 +420,9 @@ groups:
       severity: warning
     annotations:
       action: 'Raise the limit: `sysctl -w fs.aio-max-nr=1048576`. To keep it, put the setting into `/etc/sysctl.d/60-aio.conf`.'
-      condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90{{range printf `gjallarhorn:no_data{alertname="AioExhausted",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(100 * host_aio_requests / host_aio_requests_max) >= 90
       description: Programs on this host have reserved almost all asynchronous I/O requests that the kernel allows.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AioExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: async I/O limit alert cleared'
       runbook_url: /runbooks/AioExhausted
       summary: '{{stripPort $labels.instance}}: {{$value}} % of async I/O requests are in use, dqlite may not start. Raise fs.aio-max-nr'
@@ -437,9 +434,9 @@ groups:
       severity: warning
     annotations:
       action: 'On {{stripPort $labels.instance}}: `iostat -x 5 3` and `free -m`. Then check the cluster: `gjallarhorn-exporter explain quorum`.'
-      condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= 90{{range printf `gjallarhorn:no_data{alertname="DqliteCpuHigh",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(100 * rate(microk8s_service_cpu_seconds_total{service="k8s-dqlite"}[5m])) >= 90
       description: The datastore is permanently busy. Its voters answer late, which leads to leader elections.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DqliteCpuHigh",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: dqlite CPU alert cleared'
       runbook_url: /runbooks/DqliteCpuHigh
       summary: '{{stripPort $labels.instance}}: dqlite uses {{$value}} % of a CPU core, the Kubernetes API is slow. Check disk and swap'

@@ -86,6 +86,6 @@ tests:
               over: "odin: pool tank, damaged files alert cleared"
               action: "List the files as root: `zpool status -v tank`. Restore each from a backup or a snapshot, then run `zpool scrub tank`."
               description: ZFS found data on tank that it could not repair from any copy. Reading it returns an error. All other data is fine.
-              evidence: "no_data 240 120 ZfsDataErrors/critical/\"a\\nb/odin/tank\"\ninterval 60"
-              condition: zfs_pool_data_errors > 0; no data since 1970-01-01 00:02:00 +0000 UTC
+              evidence: "no_data 240 120 ZfsDataErrors/critical/\"a\\nb/odin/tank\"\ninterval 60\nno data since 1970-01-01 00:02:00 +0000 UTC"
+              condition: zfs_pool_data_errors > 0
               runbook_url: /runbooks/ZfsDataErrors

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::compact;
 use crate::file::Rule;
-use crate::memory::{CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, NO_DATA, OPEN, VALUE, with_state};
+use crate::memory::{CHECK, CURRENT, EVIDENCE, HELD, LAST, LASTED, OPEN, VALUE, with_state};
 use crate::source::{Alert, Group};
 use crate::template::Names;
 
@@ -53,7 +53,7 @@ pub(crate) fn rules(group: &Group, alert: &Alert, values: &Values) -> Result<(Op
         // Prometheus drops a label whose value is empty.
         rule.labels.extend(["alert_group", "alert_id"].map(|name| (name.to_owned(), String::new())));
         rule.annotations.insert("evidence".to_owned(), evidence(group, alert));
-        rule.annotations.insert("condition".to_owned(), condition(group, alert, &mut names)?);
+        rule.annotations.insert("condition".to_owned(), condition(alert, &mut names)?);
         Some(check(group, alert, values, &mut names)?)
     };
     for number in alert.numbers.keys() {
@@ -135,18 +135,18 @@ fn for_each(query: &str, body: &str) -> String {
     format!("{{{{range printf `{query}` $labels.alert_id|query}}}}{body}{{{{end}}}}")
 }
 
-/// The template of the annotation `evidence`: `STATE EVALUATED LAST_SEEN ID`, and a line `interval SECONDS`.
+/// The template of the annotation `evidence`: `STATE EVALUATED LAST_SEEN ID`, a line `interval SECONDS`, and perhaps `no data since DATE`.
 ///
 /// EVALUATED is the time of the recorded state, not of the clock. If Prometheus stores nothing, the alert ends five minutes after it,
 /// and so does not look like a recovery.
 fn evidence(group: &Group, alert: &Alert) -> String {
     let newest = format!("topk(1,{})", of_alert(EVIDENCE, group, alert));
-    for_each(&newest, "{{printf .Labels.format .Value .Labels.alert_id}}")
+    for_each(&newest, "{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}")
 }
 
-/// The template of the annotation `condition`, for people who read the alert without the router.
-fn condition(group: &Group, alert: &Alert, names: &mut Names) -> Result<String> {
+/// The annotation `condition`, for people who read the alert without the router.
+fn condition(alert: &Alert, names: &mut Names) -> Result<String> {
     let condition = names.expression(alert.condition.as_ref().unwrap_or(&alert.expr))?.replace('\n', " ");
     ensure!(condition.len() <= LONGEST_CONDITION, "`condition` is missing or too long: the main part of `expr`");
-    Ok(condition + &for_each(&of_alert(NO_DATA, group, alert), "; no data since {{toTime .Value}}"))
+    Ok(condition)
 }

@@ -18,7 +18,6 @@ pub(crate) const LASTED: &str = "gjallarhorn:alert:lasted";
 pub(crate) const VALUE: &str = "gjallarhorn:alert:value";
 pub(crate) const STATE: &str = "gjallarhorn:alert:state";
 pub(crate) const EVIDENCE: &str = "gjallarhorn:evidence";
-pub(crate) const NO_DATA: &str = "gjallarhorn:no_data";
 
 /// The names of all recorded series.
 pub const RECORDED: &[&str] = &[
@@ -36,7 +35,6 @@ pub const RECORDED: &[&str] = &[
     "gjallarhorn:fault",
     "gjallarhorn:labels",
     EVIDENCE,
-    NO_DATA,
 ];
 
 /// The longest outage of Prometheus that an alert outlasts. Each evaluation reads this much of the series of the open alerts.

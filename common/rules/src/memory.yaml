@@ -165,15 +165,11 @@ after:
   - record: gjallarhorn:alert:evaluated
     expr: vector(time())
 
-  # Since when there is no data.
-  - record: gjallarhorn:no_data
-    expr: floor(${open}) and on ${alert} last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-
-  # The value is the time. `format` is the annotation `evidence` for printf, which adds that time
-  # and the id. It changes only with the state, so there are few series.
+  # The value is the time. `format` is the annotation `evidence` for printf, which adds that time,
+  # the id, and `since` as a date. It changes only with the state, so there are few series.
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(
       floor(time() * group by (alertname, severity, alert_id, alert_state) (${state}))
       * on ${alert} group_left (seen) topk by ${alert} (
         1, label_replace(${any_fault} ^ 0, "seen", "%.0[1]f", "", "") or on ${alert} count_values by ${alert} ("seen", floor(${open})) ^ 0
@@ -184,4 +180,5 @@ after:
       # An id with a line break is quoted, as in the Watchdog alert.
       "format", "%[2]q", "", ""), "format", "%[2]s", "alert_id", "[^[:cntrl:]]*"),
       "format", ",", "alert_state", "seen", "alertname", "severity", "format", "interval"),
-      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format", "$1 %.0f $2 $3/$4/$5$6", "format", "(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format", "$1\nno data since %[3]s", "format", "(?s)(no_data .*)"), "since", "0$1", "seen", "(\\d*).*")
