@@ -127,7 +127,7 @@ alerts:
     - severity: warning
       wait: 3600
   BackupDamaged:
-    set: optional
+    set: essential
     file: backup
     host_label: instance
     subject:
@@ -420,7 +420,7 @@ alerts:
     - severity: warning
       wait: 3600
   BackupVerifyFailed:
-    set: optional
+    set: essential
     file: backup
     host_label: instance
     subject:

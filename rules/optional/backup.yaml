@@ -61,27 +61,11 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupVerifyFailed"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupVerifyFailed
-      severity: warning
-  - record: gjallarhorn:check
-    expr: |-
       label_join(floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupVerifyOverdue"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupVerifyOverdue
-      severity: warning
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(backup_unreadable_snapshots > 0,"alert_id","/","job","instance","target")
-      or gjallarhorn:current{alertname="BackupDamaged"} and on(job,instance,target) (backup_unreadable_snapshots)
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupDamaged
       severity: warning
   - record: gjallarhorn:check
     expr: |-
@@ -107,9 +91,9 @@ groups:
     expr: |-
       gjallarhorn:current{alertname=~"BackupCopiesMissing"} and on() backup_target_info unless on(asset) backup_asset_needed_copies unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
       or gjallarhorn:current{alertname=~"BackupWatchedTwice"} and on() gjallarhorn_build_info unless on(kind,location) backup_target_info unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyFailed|BackupVerifyOverdue|BackupDamaged"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyFailed|BackupVerifyOverdue"} and on(job,instance,target) label_replace(gjallarhorn_source_up{role="backup"} == 1,"target","$1","item","(.+)") unless on(job,instance,target,item) backup_last_success_timestamp_seconds unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyFailed|BackupVerifyOverdue"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"} and on(job,instance,target) label_replace(gjallarhorn_source_up{role="backup"} == 1,"target","$1","item","(.+)") unless on(job,instance,target,item) backup_last_success_timestamp_seconds unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: removed
@@ -253,20 +237,6 @@ groups:
       over: '{{$labels.target}}: low backup space alert cleared'
       runbook_url: /runbooks/BackupSpaceLow
       summary: '{{$labels.target}}: {{humanize1024 $value}}B left for backups, full within a week at this rate. Make room'
-  - alert: BackupVerifyFailed
-    expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed"}
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Read the log of the verification. Make a new backup on another disk before you repair anything.
-      condition: backup_verify_failed_timestamp_seconds > 0{{range printf `gjallarhorn:no_data{alertname="BackupVerifyFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
-      description: The stored data is damaged, or the verification itself did not work.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
-      over: '{{$labels.target}}: failed verification alert cleared'
-      runbook_url: /runbooks/BackupVerifyFailed
-      summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable. Read the log of its job'
   - alert: BackupVerifyOverdue
     expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue"}
     labels:
@@ -281,20 +251,6 @@ groups:
       over: '{{$labels.target}}: overdue verification alert cleared'
       runbook_url: /runbooks/BackupVerifyOverdue
       summary: '{{$labels.target}}: backups were last verified {{$value}} days ago. Verify them again'
-  - alert: BackupDamaged
-    expr: gjallarhorn:alert:value{alertname="BackupDamaged"} and gjallarhorn:alert:lasted{alertname="BackupDamaged"} >= 1800
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: '`journalctl -u gjallarhorn-exporter | grep snapshot` on {{stripPort $labels.instance}} names them. Then `restic check`.'
-      condition: backup_unreadable_snapshots > 0{{range printf `gjallarhorn:no_data{alertname="BackupDamaged",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
-      description: These snapshots cannot be restored. Where some files are damaged, others may be.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
-      over: '{{$labels.target}}: damaged snapshots alert cleared'
-      runbook_url: /runbooks/BackupDamaged
-      summary: '{{$labels.target}}: {{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing. Run restic check'
   - alert: BackupWatchedTwice
     expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted{alertname="BackupWatchedTwice"} >= 3600
     labels:

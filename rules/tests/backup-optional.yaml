@@ -85,27 +85,6 @@ tests:
               condition: 'backup_stale_locks > 0'
               runbook_url: /runbooks/BackupStaleLock
 
-  # photos is full after two more weeks. weekly loses 800 GB with each backup and gets them back. new has no history.
-  - name: snapshots that cannot be read
-    interval: 5m
-    input_series:
-      - {series: 'backup_unreadable_snapshots{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 1x50}
-      - {series: 'backup_unreadable_snapshots{job="gjallarhorn-exporter",instance="odin",target="good"}', values: 0x50}
-    alert_rule_test:
-      - {alertname: BackupDamaged, eval_time: 25m, exp_alerts: []}
-      - alertname: BackupDamaged
-        eval_time: 1h
-        exp_alerts:
-          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
-            exp_annotations:
-              evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
-              summary: "photos: 1 snapshot cannot be read, the disk may be failing. Run restic check"
-              over: "photos: damaged snapshots alert cleared"
-              action: "`journalctl -u gjallarhorn-exporter | grep snapshot` on odin names them. Then `restic check`."
-              description: "These snapshots cannot be restored. Where some files are damaged, others may be."
-              condition: 'backup_unreadable_snapshots > 0'
-              runbook_url: /runbooks/BackupDamaged
-
   # Two hosts may well have folders of the same name.
   - name: two exporters that watch the same Velero
     interval: 5m

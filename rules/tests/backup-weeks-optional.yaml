@@ -24,27 +24,12 @@ tests:
               condition: 'backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))'
               runbook_url: /runbooks/BackupSpaceLow
 
-  - name: a verification that failed, one that nobody runs any more, and one that is fine
+  - name: a verification that nobody runs any more, and one that is fine
     interval: 1h
     input_series:
-      - {series: 'backup_verify_failed_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x10 36000x10 stale}
       - {series: 'backup_verified_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 3600x900}
       - {series: 'backup_verified_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="archive"}', values: 3600+3600x900}
     alert_rule_test:
-      - {alertname: BackupVerifyFailed, eval_time: 9h, exp_alerts: []}
-      - alertname: BackupVerifyFailed
-        eval_time: 12h
-        exp_alerts:
-          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
-            exp_annotations:
-              evidence: "fault 43200 43200 BackupVerifyFailed/warning/gjallarhorn-exporter/odin/photos/\ninterval 3600"
-              summary: "photos: verification FAILED, some backups may not be restorable. Read the log of its job"
-              over: "photos: failed verification alert cleared"
-              action: "Read the log of the verification. Make a new backup on another disk before you repair anything."
-              description: "The stored data is damaged, or the verification itself did not work."
-              condition: 'backup_verify_failed_timestamp_seconds > 0'
-              runbook_url: /runbooks/BackupVerifyFailed
-      - {alertname: BackupVerifyFailed, eval_time: 25h, exp_alerts: []}
       - {alertname: BackupVerifyOverdue, eval_time: 35d, exp_alerts: []}
       - alertname: BackupVerifyOverdue
         eval_time: 36d

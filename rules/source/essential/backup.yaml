@@ -310,6 +310,54 @@ groups:
             {{- if eq $kind "velero" }} Velero skips hostPath volumes, and the volumes of pods that do not run.{{ end }}
           runbook_url: /runbooks/BackupPartMissing
 
+      - alert: BackupVerifyFailed
+        # The series exists only for those who verify, and ends with the next good verification.
+        expr: backup_verify_failed_timestamp_seconds > 0
+        identity: [job, instance, target, item]
+        healthy: backup_verified_timestamp_seconds
+        removed: ${item_gone}
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job
+          over: >-
+            {{ $labels.target }}: failed verification alert cleared
+          action: >-
+            Read the log of the verification. Make a new backup on another disk before you repair anything.
+          description: >-
+            The stored data is damaged, or the verification itself did not work.
+          runbook_url: /runbooks/BackupVerifyFailed
+
+      - alert: BackupDamaged
+        # The value is the number of snapshot files that cannot be read, or 0 for what reading back has found. That is tried again after
+        # ten minutes: the packs of a repository that is being copied may arrive after its snapshots.
+        for: 30m
+        expr: backup_unreadable_snapshots > 0 or 0 * (backup_damaged == 1)
+        condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
+        identity: [job, instance, target]
+        # What reading back has found is over only when reading back says so.
+        healthy: |-
+          backup_unreadable_snapshots
+          unless on (job, instance, target) (backup_read_back_state unless on (job, instance, target) backup_damaged)
+        removed: |-
+          ${target_gone}
+          or ${open} and on (job, instance, target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"})
+          unless on (job, instance, target) (backup_damaged or backup_unreadable_snapshots > 0)
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ $labels.target }}: {{ if eq $value 0.0 }}repository is DAMAGED, some files cannot be restored
+            {{- else }}{{ $value }} snapshot{{ if gt $value 1.0 }}s{{ end }} cannot be read, the disk may be failing{{ end }}. Run restic check
+          over: >-
+            {{ $labels.target }}: damaged repository alert cleared
+          action: >-
+            See what is damaged: `gjallarhorn-exporter explain backup` on {{ stripPort $labels.instance }}. Then `restic check`.
+          description: >-
+            Where some files are damaged, others may be. New backups can depend on them too.
+          runbook_url: /runbooks/BackupDamaged
+
       - alert: BackupScheduleRemoved
         # Flux, Argo CD or Helm may delete a schedule and create it again. The value is the seconds since it is gone.
         numbers: {days: 2}

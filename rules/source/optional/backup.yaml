@@ -139,27 +139,7 @@ groups:
             The backups stop when the disk is full.
           runbook_url: /runbooks/BackupSpaceLow
 
-      # For those who verify their backups with `gjallarhorn-exporter run --event verify`.
-      - alert: BackupVerifyFailed
-        # The series ends with the next good verification.
-        expr: backup_verify_failed_timestamp_seconds > 0
-        identity: [job, instance, target, item]
-        healthy: backup_verified_timestamp_seconds
-        removed: ${item_gone}
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            {{ $labels.target }}: verification FAILED, some backups may not be restorable. Read the log of its job
-          over: >-
-            {{ $labels.target }}: failed verification alert cleared
-          action: >-
-            Read the log of the verification. Make a new backup on another disk before you repair anything.
-          description: >-
-            The stored data is damaged, or the verification itself did not work.
-          runbook_url: /runbooks/BackupVerifyFailed
-
-      # For the same: a verification that nobody runs any more. To verify less often, change the number of days.
+      # For those who verify with `run --event verify`: nobody runs it any more. To verify less often, change the number of days.
       - alert: BackupVerifyOverdue
         # Days since the last good one.
         numbers: {days: 35}
@@ -181,26 +161,6 @@ groups:
           description: >-
             Damaged backups look good until somebody reads them.
           runbook_url: /runbooks/BackupVerifyOverdue
-
-      # For restic: files in the folder `snapshots` that are damaged, or encrypted with another key.
-      - alert: BackupDamaged
-        for: 30m
-        expr: backup_unreadable_snapshots > 0
-        identity: [job, instance, target]
-        healthy: backup_unreadable_snapshots
-        removed: ${target_gone}
-        labels:
-          severity: warning
-        annotations:
-          summary: >-
-            {{ $labels.target }}: {{ $value }} snapshot{{ if gt $value 1.0 }}s{{ end }} cannot be read, the disk may be failing. Run restic check
-          over: >-
-            {{ $labels.target }}: damaged snapshots alert cleared
-          action: >-
-            `journalctl -u gjallarhorn-exporter | grep snapshot` on {{ stripPort $labels.instance }} names them. Then `restic check`.
-          description: >-
-            These snapshots cannot be restored. Where some files are damaged, others may be.
-          runbook_url: /runbooks/BackupDamaged
 
       # For those who install the exporter on every node of a cluster: one of them should watch its backups. If you have several
       # clusters, leave this rule out: it cannot tell them apart.

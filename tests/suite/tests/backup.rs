@@ -181,6 +181,23 @@ fn a_damaged_snapshot_is_removed_as_its_runbook_says() -> Result<()> {
 
 #[test]
 #[ignore = "needs root, restic, rclone, rsync and Prometheus"]
+fn a_repository_without_its_packs_rings_until_it_is_repaired_as_its_runbook_says() -> Result<()> {
+    let photos = Photos::new()?;
+    photos.backup()?;
+    photos.run("rm -r REPOSITORY/data/*/* ~/cache")?;
+    let exporter = photos.exporter()?;
+    let world = World::behind(&[(exporter.port, "odin".to_owned())], Pace::Hasty("backup.yaml"))?;
+    let damaged = world.phone("the damage", |message| message.content().contains("repository is DAMAGED"))?;
+    assert!(damaged.rang());
+
+    photos.run(&documented("rules/runbooks/BackupDamaged.md", "## Repair a pack or the index")?)?;
+    photos.restic(&["backup", "--force", "--host", "odin", &photos.path("photos").display().to_string()])?;
+    world.phone("its end", |message| message.id == damaged.id && message.content().starts_with('✅'))?;
+    photos.run(&documented(RESTORE, "## restic")?)
+}
+
+#[test]
+#[ignore = "needs root, restic, rclone, rsync and Prometheus"]
 fn files_are_restored_from_a_copy_that_rsync_made() -> Result<()> {
     let folder = temporary()?;
     let path = |name: &str| folder.path().join(name);

@@ -2355,6 +2355,23 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
+          label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupVerifyFailed"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupVerifyFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
+          label_join(backup_unreadable_snapshots > 0 or 0 * (backup_damaged == 1),"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="BackupDamaged"} and on(job,instance,target) (backup_unreadable_snapshots
+          unless on(job,instance,target) (backup_read_back_state unless on(job,instance,target) backup_damaged))
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupDamaged
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
           label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
           and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
           or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
@@ -2430,12 +2447,13 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"BackupsLeftOut"} and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+          or gjallarhorn:current{alertname=~"BackupDamaged"} and on(job,instance,target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"}) unless on(job,instance,target) (backup_damaged or backup_unreadable_snapshots > 0)
           or gjallarhorn:current{alertname=~"BackupStoreUnavailable"} and on(job,instance,target) backup_store_available
           or gjallarhorn:current{alertname=~"BackupPartMissing"} and on(job,instance,target) gjallarhorn:term:read
           or gjallarhorn:current{alertname=~"BackupShrunk"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) (backup_usual_files or backup_usual_size_bytes)
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
           or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"} and on(job,instance,target,item) backup_paused == 1
           or gjallarhorn:current{alertname=~"BackupNeverSucceeded"} and on(job,instance,target,item) gjallarhorn:term:told_as_missing
           or (gjallarhorn:current{alertname="BackupLost",severity="critical"} or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"}) and on(job,instance,target,item) gjallarhorn:term:unscheduled
@@ -3074,6 +3092,46 @@ spec:
             {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"} == 1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
             {{$labels.target}}: part {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, it had data before
         expr: gjallarhorn:alert:value{alertname="BackupPartMissing"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupVerifyFailed
+        annotations:
+          action: Read the log of the verification. Make a new backup on another disk before
+            you repair anything.
+          condition: backup_verify_failed_timestamp_seconds > 0{{range printf `gjallarhorn:no_data{alertname="BackupVerifyFailed",alert_id=%q}`
+            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          description: The stored data is damaged, or the verification itself did not work.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+          over: '{{$labels.target}}: failed verification alert cleared'
+          runbook_url: /runbooks/BackupVerifyFailed
+          summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable.
+            Read the log of its job'
+        expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupDamaged
+        annotations:
+          action: 'See what is damaged: `curl localhost:19134/explain/backup` on {{stripPort
+            $labels.instance}}. Then `restic check`.'
+          condition: backup_unreadable_snapshots > 0 or backup_damaged == 1{{range printf
+            `gjallarhorn:no_data{alertname="BackupDamaged",alert_id=%q}` $labels.alert_id|query}};
+            no data since {{toTime .Value}}{{end}}
+          description: Where some files are damaged, others may be. New backups can depend
+            on them too.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+          over: '{{$labels.target}}: damaged repository alert cleared'
+          runbook_url: /runbooks/BackupDamaged
+          summary: |-
+            {{$labels.target}}: {{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored
+            {{- else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check
+        expr: gjallarhorn:alert:value{alertname="BackupDamaged"} and gjallarhorn:alert:lasted{alertname="BackupDamaged"}
+          >= 1800
         labels:
           alert_group: ""
           alert_id: ""

@@ -1,0 +1,70 @@
+# Stored data that cannot be read back. `promtool test rules rules/tests/*.yaml`
+rule_files: [../essential/backup.yaml]
+evaluation_interval: 15m
+
+tests:
+  - name: snapshots that cannot be read
+    interval: 5m
+    input_series:
+      - {series: 'backup_unreadable_snapshots{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 1x50}
+      - {series: 'backup_unreadable_snapshots{job="gjallarhorn-exporter",instance="odin",target="good"}', values: 0x50}
+    alert_rule_test:
+      - {alertname: BackupDamaged, eval_time: 25m, exp_alerts: []}
+      - alertname: BackupDamaged
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
+              summary: "photos: 1 snapshot cannot be read, the disk may be failing. Run restic check"
+              over: "photos: damaged repository alert cleared"
+              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Then `restic check`."
+              description: "Where some files are damaged, others may be. New backups can depend on them too."
+              condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
+              runbook_url: /runbooks/BackupDamaged
+
+  - name: reading back finds damage; a new pod has not read back yet; then it is repaired
+    interval: 5m
+    input_series:
+      - {series: 'backup_unreadable_snapshots{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 0x50}
+      - {series: 'backup_damaged{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: 1x15 stale _x14 0x20}
+      - {series: 'backup_read_back_state{job="gjallarhorn-exporter",instance="odin",target="photos",state="failed"}', values: _x16 1x14 stale}
+      - {series: 'backup_unreadable_snapshots{job="gjallarhorn-exporter",instance="odin",target="good"}', values: 0x50}
+    alert_rule_test:
+      - {alertname: BackupDamaged, eval_time: 25m, exp_alerts: []}
+      - alertname: BackupDamaged
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupDamaged/warning/gjallarhorn-exporter/odin/photos\ninterval 900"
+              summary: "photos: repository is DAMAGED, some files cannot be restored. Run restic check"
+              over: "photos: damaged repository alert cleared"
+              action: "See what is damaged: `gjallarhorn-exporter explain backup` on odin. Then `restic check`."
+              description: "Where some files are damaged, others may be. New backups can depend on them too."
+              condition: 'backup_unreadable_snapshots > 0 or backup_damaged == 1'
+              runbook_url: /runbooks/BackupDamaged
+      - {alertname: BackupDamaged, eval_time: 4h, exp_alerts: []}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="BackupDamaged"})', eval_time: 150m, exp_samples: [{labels: "{}", value: 1}]}
+
+  - name: a verification that failed, and a good one after it
+    interval: 5m
+    input_series:
+      - {series: 'backup_verify_failed_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x10 3000x10 stale}
+      - {series: 'backup_verified_timestamp_seconds{job="gjallarhorn-exporter",instance="odin",target="photos"}', values: _x21 6300x20}
+    alert_rule_test:
+      - {alertname: BackupVerifyFailed, eval_time: 45m, exp_alerts: []}
+      - alertname: BackupVerifyFailed
+        eval_time: 1h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: photos}
+            exp_annotations:
+              evidence: "fault 3600 3600 BackupVerifyFailed/warning/gjallarhorn-exporter/odin/photos/\ninterval 900"
+              summary: "photos: verification FAILED, some backups may not be restorable. Read the log of its job"
+              over: "photos: failed verification alert cleared"
+              action: "Read the log of the verification. Make a new backup on another disk before you repair anything."
+              description: "The stored data is damaged, or the verification itself did not work."
+              condition: 'backup_verify_failed_timestamp_seconds > 0'
+              runbook_url: /runbooks/BackupVerifyFailed
+      - {alertname: BackupVerifyFailed, eval_time: 3h, exp_alerts: []}
