@@ -7,16 +7,29 @@ groups:
 - name: gjallarhorn-backup
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
+    labels:
+      alert_group: gjallarhorn-backup
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-backup
   - record: gjallarhorn:term:left_out
     expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"} or gjallarhorn_series_dropped{role="backup"} > 0 unless on(job,instance) backup_left_out_targets)
   - record: gjallarhorn:term:read
@@ -30,9 +43,9 @@ groups:
       label_join(time() - (backup_last_success_timestamp_seconds > 0)
       and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
       unless on(job,instance,target,item) backup_paused == 1
-      or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupOverdue"}[1d])
+      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupOverdue"}
       and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
-      unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
+      unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupOverdue"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
     labels:
@@ -52,7 +65,7 @@ groups:
       and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds
       unless on(job,instance,target,item) backup_paused == 1
-      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
+      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
     labels:
       alert_group: gjallarhorn-backup
@@ -62,8 +75,8 @@ groups:
     expr: |-
       label_join((backup_last_files == 0 or backup_last_size_bytes == 0)
       and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1
-      or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupEmpty"}[1d])
-      and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupEmpty"}
+      and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupEmpty"} and on(job,instance,target,item) ((backup_last_files or backup_last_size_bytes)
       and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1)
     labels:
@@ -81,8 +94,8 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(floor(100 * ((backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_files > 0) / (backup_usual_files > 0))) < 50
-      or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupShrunk"}[1d])
-      and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupShrunk"}
+      and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
     labels:
       alert_group: gjallarhorn-backup
@@ -98,9 +111,26 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
+      label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
+    labels:
+      alert_group: gjallarhorn-backup
+      alertname: BackupVerifyFailed
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
+      label_join(backup_unreadable_snapshots > 0 or 0 * (backup_damaged == 1),"alert_id","/","job","instance","target")
+      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"} and on(job,instance,target) (backup_unreadable_snapshots
+      unless on(job,instance,target) (backup_read_back_state unless on(job,instance,target) backup_damaged))
+    labels:
+      alert_group: gjallarhorn-backup
+      alertname: BackupDamaged
+      severity: warning
+  - record: gjallarhorn:check
+    expr: |-
       label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
       and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-      or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(job,instance,target,item) (backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -128,7 +158,7 @@ groups:
       label_join(backup_last_success_timestamp_seconds == 0
       and on(job,instance,target,item) backup_lost_total > 0
       unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-      or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
+      or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
     labels:
       alert_group: gjallarhorn-backup
@@ -139,7 +169,7 @@ groups:
       label_join(increase(backup_lost_total[1d]) > 0
       and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
       or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0
-      unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
+      unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(job,instance,target,item) (backup_lost_total
       and on(job,instance,target,item) backup_last_success_timestamp_seconds)
     labels:
@@ -173,12 +203,13 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"BackupsLeftOut"} and on(job,instance) gjallarhorn_build_info
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+      or gjallarhorn:current{alertname=~"BackupDamaged"} and on(job,instance,target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"}) unless on(job,instance,target) (backup_damaged or backup_unreadable_snapshots > 0)
       or gjallarhorn:current{alertname=~"BackupStoreUnavailable"} and on(job,instance,target) backup_store_available
       or gjallarhorn:current{alertname=~"BackupPartMissing"} and on(job,instance,target) gjallarhorn:term:read
       or gjallarhorn:current{alertname=~"BackupShrunk"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) (backup_usual_files or backup_usual_size_bytes)
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
       or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"} and on(job,instance,target,item) backup_paused == 1
       or gjallarhorn:current{alertname=~"BackupNeverSucceeded"} and on(job,instance,target,item) gjallarhorn:term:told_as_missing
       or (gjallarhorn:current{alertname="BackupLost",severity="critical"} or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"}) and on(job,instance,target,item) gjallarhorn:term:unscheduled
@@ -197,9 +228,9 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-backup"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="removed"}[1ms])
@@ -215,22 +246,22 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
@@ -238,7 +269,7 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
     labels:
@@ -247,22 +278,19 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-backup
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-backup
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup
   - alert: BackupOverdue
-    expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted{alertname="BackupOverdue"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -271,18 +299,18 @@ groups:
       action: |-
         {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
         See what is known: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
-      condition: backup_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_deadline_timestamp_seconds < time()
       description: |-
         {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}overdue backup alert cleared'
       runbook_url: /runbooks/BackupOverdue
       summary: |-
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
   - alert: BackupNeverSucceeded
-    expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted{alertname="BackupNeverSucceeded"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -291,9 +319,9 @@ groups:
       action: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         {{if eq $kind "zfs"}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.{{end}}
-      condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupNeverSucceeded",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds < time()
       description: This backup is in the exporter's configuration, and not one good copy of it was found.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNeverSucceeded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNeverSucceeded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}missing backup alert cleared'
       runbook_url: /runbooks/BackupNeverSucceeded
       summary: |-
@@ -309,27 +337,27 @@ groups:
       action: |-
         {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
         {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
-      condition: backup_last_files == 0 or backup_last_size_bytes == 0{{range printf `gjallarhorn:no_data{alertname="BackupEmpty",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_files == 0 or backup_last_size_bytes == 0
       description: The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete the last good one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}empty backup alert cleared'
       runbook_url: /runbooks/BackupEmpty
       summary: |-
         {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
         {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual | first | value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{. | first | value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
   - alert: BackupIncomplete
-    expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted{alertname="BackupIncomplete"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Read the log of the backup job for the first error, and start it again.
-      condition: backup_last_result{result=~"partial|failed"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupIncomplete",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
         {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
         {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
       summary: |-
@@ -343,9 +371,9 @@ groups:
       severity: warning
     annotations:
       action: 'Compare sizes and files: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. If you deleted data on purpose, {{if lt $value 1.0}}set `usual-since` of the target to that day{{else}}the alert ends after four more backups{{end}}.'
-      condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50{{range printf `gjallarhorn:no_data{alertname="BackupShrunk",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes / backup_usual_size_bytes < 50
       description: '{{if lt $value 1.0}}Almost everything is missing in the newest backup. It does not count as good, so the backup becomes overdue at its deadline.{{else}}Much of what was in the backups before is missing in the newest one.{{end}}'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}shrunken backup alert cleared'
       runbook_url: /runbooks/BackupShrunk
       summary: '{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} has {{if lt $value 1.0}}under 1{{else}}only {{$value}}{{end}} % of what is usual. Is something not mounted?'
@@ -359,27 +387,57 @@ groups:
       action: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         {{if eq $kind "velero"}}See why it was skipped: `velero backup describe NAME --details`.{{else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
-      condition: backup_part_state{state=~"missing|empty"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupPartMissing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_part_state{state=~"missing|empty"} == 1
       description: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.{{if eq $kind "velero"}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part}}, missing part alert cleared'
       runbook_url: /runbooks/BackupPartMissing
       summary: |-
         {{$state:=$labels.state}}{{range query (printf `backup_part_state{instance=%q,target=%q,item=%q,part=%q,state!="present"} == 1` $labels.instance $labels.target $labels.item $labels.part)}}{{$state = .Labels.state}}{{end -}}
         {{$labels.target}}: part {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.part}} {{$state}} in the last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, it had data before
+  - alert: BackupVerifyFailed
+    expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: Read the log of the verification. Make a new backup on another disk before you repair anything.
+      condition: backup_verify_failed_timestamp_seconds > 0
+      description: The stored data is damaged, or the verification itself did not work.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{$labels.target}}: failed verification alert cleared'
+      runbook_url: /runbooks/BackupVerifyFailed
+      summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable. Read the log of its job'
+  - alert: BackupDamaged
+    expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"} and gjallarhorn:alert:lasted >= 1800
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: warning
+    annotations:
+      action: 'See what is damaged: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}. Then `restic check`.'
+      condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
+      description: Where some files are damaged, others may be. New backups can depend on them too.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group="gjallarhorn-backup",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{$labels.target}}: damaged repository alert cleared'
+      runbook_url: /runbooks/BackupDamaged
+      summary: |-
+        {{$labels.target}}: {{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored
+        {{- else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check
   - alert: BackupScheduleRemoved
-    expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted{alertname="BackupScheduleRemoved"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: If it was a mistake, create it again under the same name. Otherwise the alert ends after 2 days, or when you add the name to `retired` of the target.
-      condition: time() - backup_removed_timestamp_seconds < 2 * 86400 and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}{{range printf `gjallarhorn:no_data{alertname="BackupScheduleRemoved",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - backup_removed_timestamp_seconds < 2 * 86400 and on (job, instance, target) backup_target_info{kind=~"velero|cronjobs"}
       description: Its backups are no longer expected, so nothing else tells you that they have stopped.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupScheduleRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupScheduleRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}removed schedule alert cleared'
       runbook_url: /runbooks/BackupScheduleRemoved
       summary: '{{$labels.target}}: the schedule {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}was removed, it makes no more backups. Was that you?'
@@ -393,9 +451,9 @@ groups:
       action: |-
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
         Resume it{{if eq $kind "velero"}}: `velero schedule unpause NAME`{{else if eq $kind "cronjobs"}}: set `suspend: false` in the CronJob{{end}}. If it is not needed any more, add it to `retired` of the target.
-      condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job, instance, target, item) backup_paused == 1{{range printf `gjallarhorn:no_data{alertname="BackupPaused",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job, instance, target, item) backup_paused == 1
       description: A paused schedule makes no backups and is never overdue, while its old backups may expire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPaused",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPaused",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}paused backup alert cleared'
       runbook_url: /runbooks/BackupPaused
       summary: |-
@@ -409,16 +467,16 @@ groups:
       severity: info
     annotations:
       action: If it is still needed, start it again. If not, add it to `retired` of the target.
-      condition: backup_forgotten_timestamp_seconds{reason="old"}{{range printf `gjallarhorn:no_data{alertname="BackupForgotten",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_forgotten_timestamp_seconds{reason="old"}
       description: It has made no backup for longer than `forget-after`, and raises no more alerts until it makes one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupForgotten",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupForgotten",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}forgotten backup alert cleared'
       runbook_url: /runbooks/BackupForgotten
       summary: |-
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value) | first | value)}} old{{else}}it never had a good backup{{end}}
   - alert: BackupLost
-    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted{alertname="BackupLost",severity="critical"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -427,14 +485,14 @@ groups:
       action: |-
         Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
         {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
-      condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0{{range printf `gjallarhorn:no_data{alertname="BackupLost",severity="critical",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0
       description: Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or somebody who should not have access.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
       summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} are GONE. Who deleted them?'
   - alert: BackupLost
-    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted{alertname="BackupLost",severity="warning"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -443,78 +501,91 @@ groups:
       action: |-
         Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
         {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
-      condition: increase(backup_lost_total[1d]) > 0{{range printf `gjallarhorn:no_data{alertname="BackupLost",severity="warning",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(backup_lost_total[1d]) > 0
       description: Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or somebody who should not have access.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
       summary: |-
         {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{end}}
   - alert: BackupUnreadable
-    expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted{alertname="BackupUnreadable"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See the reason and the command that helps: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.'
-      condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupUnreadable",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
       description: The exporter cannot read where the backups of {{$labels.target}} are. They may be fine. If this lasts until the next one is due, it counts as overdue.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: unreadable backups alert cleared'
       runbook_url: /runbooks/BackupUnreadable
       summary: |-
         {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"} == 1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
         {{$labels.target}}: cannot see its backups ({{$state}}). Run gjallarhorn-exporter explain backup on {{stripPort $labels.instance}}
   - alert: BackupsLeftOut
-    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted{alertname="BackupsLeftOut"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Give the targets fewer items (`group-by`, `exclude`, `retired`), or move some targets to a second exporter.
-      condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0{{range printf `gjallarhorn:no_data{alertname="BackupsLeftOut",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance, target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0
       description: |-
         {{range query (printf `max(backup_left_out_targets{instance=%q}) > 0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1, backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
         What is left out raises no alert if it fails.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: too many backups alert cleared'
       runbook_url: /runbooks/BackupsLeftOut
       summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}} {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run gjallarhorn-exporter explain backup'
   - alert: BackupStoreUnavailable
-    expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted{alertname="BackupStoreUnavailable"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Read the reason: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}, or `velero backup-location get`.'
-      condition: backup_store_available == 0{{range printf `gjallarhorn:no_data{alertname="BackupStoreUnavailable",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_store_available == 0
       description: Backups cannot be made or restored until the storage is available.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStoreUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStoreUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{$labels.store}}, unavailable storage alert cleared'
       runbook_url: /runbooks/BackupStoreUnavailable
       summary: '{{$labels.target}}: Velero cannot use its storage {{$labels.store}}, the next backup will fail. Is the server up?'
 - name: gjallarhorn-backup-coverage
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-coverage"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-coverage"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-coverage"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
+    labels:
+      alert_group: gjallarhorn-backup-coverage
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup-coverage"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_data_state{state="dropped"} == 1
       unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:current{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
+      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
       or gjallarhorn:current{alertname="BackupDataDropped"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -523,7 +594,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_data_state{state="none"} == 1
-      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:current{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
+      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
       or gjallarhorn:current{alertname="BackupMissing"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -584,9 +655,9 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="removed"}[1ms])
@@ -602,22 +673,22 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
@@ -625,7 +696,7 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
     labels:
@@ -634,63 +705,60 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-backup-coverage
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - alert: BackupDataDropped
-    expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted{alertname="BackupDataDropped"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Include it again in its backup{{with $labels.target}} (target {{.}}){{end}}. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
-      condition: backup_data_state{state="dropped"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupDataDropped",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_data_state{state="dropped"} == 1
       description: It had a copy, and the newest backups lack it. Its last copy is lost when the older backups expire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, backup alert cleared'
       runbook_url: /runbooks/BackupDataDropped
       summary: |-
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupMissing
-    expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted{alertname="BackupMissing"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: info
     annotations:
       action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
-      condition: backup_data_state{state="none"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupMissing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_data_state{state="none"} == 1
       description: This data is lost if its disk or pool fails. Snapshots on the same pool are no backup, and Velero skips hostPath volumes, the default storage of MicroK8s. You are told only once.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, backup alert cleared'
       runbook_url: /runbooks/BackupMissing
       summary: |-
         {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
         {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
   - alert: BackupCopyExpiring
-    expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted{alertname="BackupCopyExpiring"} >= 900
+    expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Back it up again, with a Schedule whose `ttl` outlasts its next run.
-      condition: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7{{range printf `gjallarhorn:no_data{alertname="BackupCopyExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7
       description: Velero deletes that Backup, and no new one is expected before.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopyExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopyExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, expiry alert cleared'
       runbook_url: /runbooks/BackupCopyExpiring
       summary: '{{stripPort $labels.instance}}: last copy of {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within 2{{else}}in {{$value}}{{end}} days. Back it up'
@@ -702,28 +770,28 @@ groups:
       severity: warning
     annotations:
       action: Restore it{{range query (printf `backup_data_predecessor_expiry_timestamp_seconds{instance=%q,data=%q}` $labels.instance $labels.data)}} from the Backup {{.Labels.velero_backup}}{{if .Value}} before {{(toTime .Value).Format "2 Jan"}}{{end}}{{end}}. If it was on purpose, set `usual-since` of the target to that day.
-      condition: backup_data_recreated_smaller == 1{{range printf `gjallarhorn:no_data{alertname="BackupClaimRecreated",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_data_recreated_smaller == 1
       description: Its earlier data is lost when the older Backups expire.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupClaimRecreated",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupClaimRecreated",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}}, new claim alert cleared'
       runbook_url: /runbooks/BackupClaimRecreated
       summary: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} was created anew with far less data. Restore it?'
   - alert: BackupPoolUnknown
-    expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"} and gjallarhorn:alert:lasted{alertname="BackupPoolUnknown"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: info
     annotations:
       action: 'Add `pool: POOL`, `pool: HOST:POOL` or `offsite: true` to the target on {{stripPort $labels.instance}}.'
-      condition: count by (job, instance, target) (backup_data_state{reason="storage"}){{range printf `gjallarhorn:no_data{alertname="BackupPoolUnknown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: count by (job, instance, target) (backup_data_state{reason="storage"})
       description: Until then its data does not count as covered. You are told only once.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPoolUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPoolUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: unknown pool alert cleared'
       runbook_url: /runbooks/BackupPoolUnknown
       summary: '{{$labels.target}}: its backups may be on the same disks as the data. Set its pool'
   - alert: BackupCoverageUnknown
-    expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted{alertname="BackupCoverageUnknown"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -732,9 +800,9 @@ groups:
       action: |-
         {{if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
         Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.{{else}}See the reason: `gjallarhorn-exporter explain backup` on {{stripPort $labels.instance}}.{{end}} To do without: `coverage: {{printf "{%s" $labels.source}}: false}` below `backup`.
-      condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupCoverageUnknown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1
       description: The backups are still watched, but nobody notices {{$labels.source}} that are in none of them.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCoverageUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCoverageUnknown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.source}}, unreadable list alert cleared'
       runbook_url: /runbooks/BackupCoverageUnknown
       summary: |-

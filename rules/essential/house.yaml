@@ -7,16 +7,29 @@ groups:
 - name: gjallarhorn-house
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house"})
+    labels:
+      alert_group: gjallarhorn-house
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house
   - record: gjallarhorn:term:websites
     expr: max by(target) (house_probe_success{layer="web"} or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
   - record: gjallarhorn:term:certificate_days
@@ -89,7 +102,7 @@ groups:
       label_join(max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
       unless
       max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
-      or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() gjallarhorn:current{alertname="InternetDown"} >= 300,"alert_id","/")
+      or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
       or gjallarhorn:current{alertname="InternetDown"} and on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
     labels:
       alert_group: gjallarhorn-house
@@ -100,7 +113,7 @@ groups:
       label_join(max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
       and
       max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
-      or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() gjallarhorn:current{alertname="DnsDown"} >= 180,"alert_id","/")
+      or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
       or gjallarhorn:current{alertname="DnsDown"} and on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
     labels:
       alert_group: gjallarhorn-house
@@ -111,7 +124,7 @@ groups:
       label_join(gjallarhorn:term:websites == 0
       unless on()
       min(max by(layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
-      or on(target) (gjallarhorn:term:websites == 0) and on(target) gjallarhorn:current{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
+      or on(target) (gjallarhorn:term:websites == 0) and on(target) gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
       or gjallarhorn:current{alertname="WebsiteDown"} and on(target) (gjallarhorn:term:websites)
     labels:
       alert_group: gjallarhorn-house
@@ -148,9 +161,9 @@ groups:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-house"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-house"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house",alert_state="removed"}[1ms])
@@ -166,22 +179,22 @@ groups:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house"},"alert_state","no_data","","")
@@ -189,7 +202,7 @@ groups:
       alert_group: gjallarhorn-house
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}
     labels:
@@ -198,18 +211,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house
   - alert: DiskErrors
@@ -222,9 +232,9 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Copy what you need from it first: `lsblk /dev/{{$labels.device}}` shows its folder. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
-      condition: time() - house_filesystem_last_error_timestamp_seconds < 86400{{range printf `gjallarhorn:no_data{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
       description: The file system found damaged data within the last day. Many systems then stop all writing, although the disk still looks writable.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}}, errors alert cleared
@@ -233,30 +243,30 @@ groups:
         {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: disk {{$labels.device}} has errors, it may be read-only now. Save its data and replace it
   - alert: EccNotReported
-    expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted{alertname="EccNotReported"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
-      condition: house_ecc_reported == 0{{range printf `gjallarhorn:no_data{alertname="EccNotReported",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ecc_reported == 0
       description: The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that were corrected nor those that were not.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: memory driver alert cleared'
       runbook_url: /runbooks/EccNotReported
       summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory module, its driver is missing. Load the EDAC driver'
   - alert: MainsLost
-    expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted{alertname="MainsLost"} >= 30
+    expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted >= 30
     labels:
       alert_group: ''
       alert_id: ''
       severity: critical
     annotations:
       action: 'Look whether the whole house is without power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty: `systemctl poweroff`.'
-      condition: house_ups_status{status="OB"} == 1{{range printf `gjallarhorn:no_data{alertname="MainsLost",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_status{status="OB"} == 1
       description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{or $labels.ups "UPS"}}: power cut alert cleared'
       runbook_url: /runbooks/MainsLost
       summary: |-
@@ -270,107 +280,107 @@ groups:
       severity: critical
     annotations:
       action: 'Shut down every server that the UPS supplies, those with disks first: `systemctl poweroff`.'
-      condition: house_ups_status{status="LB"} == 1{{range printf `gjallarhorn:no_data{alertname="UpsBatteryLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_status{status="LB"} == 1
       description: There is no mains power, and the battery lasts only for a few minutes.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{or $labels.ups "UPS"}}: low battery alert cleared'
       runbook_url: /runbooks/UpsBatteryLow
       summary: '{{or $labels.ups "UPS"}}: battery nearly empty, everything on it stops within minutes. Shut down now'
   - alert: UpsBatteryOld
-    expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted{alertname="UpsBatteryOld"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Order the battery for this model; most can be replaced while the UPS runs. Then start a test: `upscmd {{or $labels.ups "UPS"}} test.battery.start`.'
-      condition: house_ups_status{status="RB"} == 1{{range printf `gjallarhorn:no_data{alertname="UpsBatteryOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_status{status="RB"} == 1
       description: The UPS has tested its battery and asks for a new one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{or $labels.ups "UPS"}}: worn battery alert cleared'
       runbook_url: /runbooks/UpsBatteryOld
       summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops everything. Order a new one'
   - alert: UpsSilent
-    expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted{alertname="UpsSilent"} >= 300
+    expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See the reason: `gjallarhorn-exporter explain house` on {{stripPort $labels.instance}}. Most often unplugging the USB cable and plugging it in again helps.'
-      condition: house_ups_up == 0{{range printf `gjallarhorn:no_data{alertname="UpsSilent",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_ups_up == 0
       description: Its server (NUT) does not answer or has no current data. It is unknown whether there is mains power.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.ups}}: silent UPS alert cleared'
       runbook_url: /runbooks/UpsSilent
       summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed. Check its USB cable'
   - alert: GatewayDown
-    expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted{alertname="GatewayDown"} >= 180
+    expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted >= 180
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Look at the gateway's lights, then unplug it for ten seconds. If it runs, check the cable between it and the switch.
-      condition: max(house_probe_success{layer="gateway"}) == 0{{range printf `gjallarhorn:no_data{alertname="GatewayDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(house_probe_success{layer="gateway"}) == 0
       description: Neither the gateway nor anything outside of the house answers.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GatewayDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GatewayDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'home: gateway alert cleared'
       runbook_url: /runbooks/GatewayDown
       summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
   - alert: InternetDown
-    expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted{alertname="InternetDown"} >= 300
+    expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Look at the lights of the modem and restart it. If that does not help, ask the provider about an outage.
-      condition: max(house_probe_success{layer="internet"}) == 0{{range printf `gjallarhorn:no_data{alertname="InternetDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(house_probe_success{layer="internet"}) == 0
       description: Backups to other places, certificates and updates have to wait, and so do these messages.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="InternetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="InternetDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'home: internet alert cleared'
       runbook_url: /runbooks/InternetDown
       summary: 'home: no internet, nothing outside of the house answers. Check the modem, then call the provider'
   - alert: DnsDown
-    expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted{alertname="DnsDown"} >= 180
+    expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted >= 180
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Restart the DNS server of the house. Until it works, a device can use another one: 9.9.9.9.'
-      condition: max(house_probe_success{layer="dns"}) == 0{{range printf `gjallarhorn:no_data{alertname="DnsDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max(house_probe_success{layer="dns"}) == 0
       description: 'For most programs this is the same as no internet: websites do not open, and images are not pulled.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DnsDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DnsDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'home: DNS alert cleared'
       runbook_url: /runbooks/DnsDown
       summary: 'home: names are not resolved, the internet itself works. Restart the DNS server (gateway, Pi-hole)'
   - alert: WebsiteDown
-    expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted{alertname="WebsiteDown"} >= 600
+    expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See how it fails: `curl -vk https://{{$labels.target}}`. An error 502 or 503 comes from the ingress: its pod does not run.'
-      condition: house_probe_success{layer="web"} == 0{{range printf `gjallarhorn:no_data{alertname="WebsiteDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_probe_success{layer="web"} == 0
       description: It does not answer, or answers with an error.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: website alert cleared'
       runbook_url: /runbooks/WebsiteDown
       summary: '{{$labels.target}}: website does not work, internet and DNS do. Check its pod and the ingress'
   - alert: WebsiteCertExpiring
-    expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted{alertname="WebsiteCertExpiring"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager, `certbot renew` without.'
-      condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400{{range printf `gjallarhorn:no_data{alertname="WebsiteCertExpiring",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
       description: Certificates are renewed weeks before their end. This one was not.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: certificate alert cleared'
       runbook_url: /runbooks/WebsiteCertExpiring
       summary: |-

@@ -7,16 +7,29 @@ groups:
 - name: gjallarhorn-smart
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-smart"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-smart"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-smart"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-smart
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-smart"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
+    labels:
+      alert_group: gjallarhorn-smart
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-smart"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-smart
   - record: gjallarhorn:term:placed_disks
     expr: |-
       smart_disk_info * on(instance,serial) group_left(pool,vdev) topk by(instance,serial) (1,group by(instance,serial,pool,vdev) (zfs_disk_info{serial!=""} or group by(instance,device,pool,vdev) (zfs_disk_info{slot=~".*-usb.*"}) * on(instance,device) group_left(serial) topk by(instance,device) (1,smart_disk_info)))
@@ -31,7 +44,7 @@ groups:
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
       unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) gjallarhorn:current{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
+      or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartDiskFailing"} and on(job,instance,serial) (smart_disk_failing == 0 and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -39,11 +52,11 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0)
+      label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0)
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
       unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) gjallarhorn:current{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
+      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -51,11 +64,19 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
+      label_join((max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) >= 50) * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartErrorsOld"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) and on(job,instance,serial) smart_disk_info)
+    labels:
+      alert_group: gjallarhorn-smart
+      alertname: SmartErrorsOld
+      severity: info
+  - record: gjallarhorn:check
+    expr: |-
       label_join((max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) >= 2)
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
       unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) gjallarhorn:current{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
+      or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartCableErrors"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -75,7 +96,7 @@ groups:
       label_join((smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on(job,instance,serial) smart_disk_info{medium="hdd"} or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
       * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
       or on(job,instance,serial) (smart_disk_temperature_celsius > 70 - 3
-      or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) gjallarhorn:current{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
+      or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
       or gjallarhorn:current{alertname="SmartDiskHot"} and on(job,instance,serial) (smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
@@ -109,9 +130,9 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-smart"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-smart"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state="removed"}[1ms])
@@ -127,22 +148,22 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"},"alert_state","no_data","","")
@@ -150,7 +171,7 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}
     labels:
@@ -159,18 +180,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-smart
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-smart
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-smart"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-smart"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-smart
   - alert: SmartDiskFailing
@@ -183,11 +201,11 @@ groups:
       action: |-
         Check that there is a good backup. Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
-      condition: smart_disk_failing == 1{{range printf `gjallarhorn:no_data{alertname="SmartDiskFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: smart_disk_failing == 1
       description: |-
         Disks that report this often stop within days or weeks.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its full report: `sudo smartctl -a {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, failing disk alert cleared'
       runbook_url: /runbooks/SmartDiskFailing
       summary: |-
@@ -201,18 +219,32 @@ groups:
       severity: warning
     annotations:
       action: |-
-        Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the count grows again, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+        Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
-      condition: smart_disk_errors_new{kind!="cable"} > 0{{range printf `gjallarhorn:no_data{alertname="SmartErrorsGrowing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
       description: |-
-        The disk has counted more errors of its own within three days
+        The disk cannot read some sectors, or has counted new errors within three days
         {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
-      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, new errors alert cleared'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared'
       runbook_url: /runbooks/SmartErrorsGrowing
       summary: |-
-        {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new {{if query (printf `max(smart_disk_errors_new{instance=%q,serial=%q,kind=~"reallocated|pending|uncorrectable"}) == max(smart_disk_errors_new{instance=%q,serial=%q,kind!="cable"})` $labels.instance $labels.serial $labels.instance $labels.serial)}}bad sector{{else}}media error{{end}}
-        {{- if ne $value 1.0}}s{{end}}. Plan a new disk
+        {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial -}}
+        {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"}) == 0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"} == %f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
+  - alert: SmartErrorsOld
+    expr: gjallarhorn:alert:value{alertname="SmartErrorsOld"} and gjallarhorn:alert:lasted >= 600
+    labels:
+      alert_group: ''
+      alert_id: ''
+      severity: info
+    annotations:
+      action: 'See its counts, and test it as the runbook says: `gjallarhorn-exporter explain smart`.'
+      condition: smart_disk_errors{kind!~"cable|pending"} >= 50
+      description: A disk with so many errors fails more often than others. New errors get a warning.
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
+      over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, old errors alert cleared'
+      runbook_url: /runbooks/SmartErrorsOld
+      summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it'
   - alert: SmartCableErrors
     expr: gjallarhorn:alert:value{alertname="SmartCableErrors"}
     labels:
@@ -221,11 +253,11 @@ groups:
       severity: warning
     annotations:
       action: Switch the host off, then reseat or replace the data cable of this disk, or move the disk to another bay.
-      condition: smart_disk_errors_new{kind="cable"} >= 2{{range printf `gjallarhorn:no_data{alertname="SmartCableErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: smart_disk_errors_new{kind="cable"} >= 2
       description: |-
         Data was damaged between the disk and its controller. A new disk would not help.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, cable alert cleared'
       runbook_url: /runbooks/SmartCableErrors
       summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new CRC {{if eq $value 1.0}}error{{else}}errors{{end}}. Check its cable'
@@ -239,43 +271,43 @@ groups:
       action: |-
         Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
         connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
-      condition: 100 * smart_disk_wear_ratio >= 90{{range printf `gjallarhorn:no_data{alertname="SmartDiskWorn",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * smart_disk_wear_ratio >= 90
       description: |-
         This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, wear alert cleared'
       runbook_url: /runbooks/SmartDiskWorn
       summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} is {{$value}} % worn. Plan a new disk'
   - alert: SmartDiskHot
-    expr: gjallarhorn:alert:value{alertname="SmartDiskHot"} and gjallarhorn:alert:lasted{alertname="SmartDiskHot"} >= 1500
+    expr: gjallarhorn:alert:value{alertname="SmartDiskHot"} and gjallarhorn:alert:lasted >= 1500
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Check that the fans turn and that air reaches the disk. An NVMe disk may need a heat sink.
-      condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}{{range printf `gjallarhorn:no_data{alertname="SmartDiskHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}
       description: |-
         For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, heat alert cleared'
       runbook_url: /runbooks/SmartDiskHot
       summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust'
   - alert: SmartReadingOld
-    expr: gjallarhorn:alert:value{alertname="SmartReadingOld"} and gjallarhorn:alert:lasted{alertname="SmartReadingOld"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="SmartReadingOld"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See the reason: `gjallarhorn-exporter explain smart`. If the disk only sleeps, list it under `smart: wake:` in the configuration.'
-      condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > 8 * 86400{{range printf `gjallarhorn:no_data{alertname="SmartReadingOld",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds > 8 * 86400
       description: |-
         The health of this disk is unknown, and its other SMART alerts cannot fire.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
         {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, old SMART data alert cleared'
       runbook_url: /runbooks/SmartReadingOld
       summary: '{{stripPort $labels.instance}}: no SMART data of disk ({{$labels.name}}) for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run gjallarhorn-exporter explain smart'

@@ -7,16 +7,29 @@ groups:
 - name: gjallarhorn-zfs
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-zfs"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
+    labels:
+      alert_group: gjallarhorn-zfs
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-zfs"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-zfs
   - record: gjallarhorn:term:percent_full
     expr: floor(100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes or zfs_pool_allocated_bytes / zfs_pool_size_bytes unless on(job,instance,pool) last_over_time(zfs_pool_available_bytes[1d])))
   - record: gjallarhorn:term:last_scrub
@@ -42,7 +55,7 @@ groups:
       (max by(job,instance,pool) (zfs_pool_state{state="transitioning"}) == 1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
       or
       max by(job,instance,pool) (min_over_time(zfs_pool_state{state="transitioning"}[10m]) == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset 10m == 1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-      or on(job,instance,pool) (zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(job,instance,pool) (zfs_pool_state
       unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
     labels:
@@ -76,7 +89,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
-      or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
+      or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
       or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
       or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool) (zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
       unless on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
@@ -89,7 +102,7 @@ groups:
       label_join(zfs_pool_state{state="degraded"} == 1
       unless on(job,instance,pool) (min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
       or (zfs_pool_state{state="degraded"} == 0) + 1 and on(job,instance,pool) zfs_pool_failed_disks
-      or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning|offline"} == 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning|offline"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(job,instance,pool) (zfs_pool_state{state="degraded"} == 0
       unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
     labels:
@@ -111,7 +124,7 @@ groups:
       > 0
       unless on(job,instance,pool,vdev) zfs_disk_earlier_errors{was="faulted"}
       or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors))
-      * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDeviceErrors"} >= 120)
+      * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)
       * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
       or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(job,instance,pool) zfs_vdev_errors_total
       and on(job,instance,pool) zfs_vdev_info
@@ -125,9 +138,9 @@ groups:
       - on(job,instance,pool,vdev) group_left()
       min by(job,instance,pool,vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
       > 0
-      or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (last_over_time(gjallarhorn:alert:value{alertname="ZfsDiskSlow"}[1d]))
+      or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (gjallarhorn:last{alertname="ZfsDiskSlow"})
       and on(job,instance,pool,vdev) (label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)") and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
-      and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDiskSlow"})
+      and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskSlow"})
       * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
       or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(job,instance,pool) zfs_vdev_slow_ios_total
       and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
@@ -175,7 +188,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(gjallarhorn:term:percent_full >= 90
-      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 90 - 2) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 90 - 2) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
     labels:
       alert_group: gjallarhorn-zfs
@@ -186,7 +199,7 @@ groups:
       label_join(gjallarhorn:term:percent_full >= 95
       and on(job,instance,pool)
       (zfs_pool_available_bytes + 12 * 3600 * deriv(zfs_pool_available_bytes[6h]) or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128 * 2^30) - zfs_pool_allocated_bytes - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])) <= 0.001 * zfs_pool_size_bytes
-      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 95 - 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
+      or on(job,instance,pool) (gjallarhorn:term:percent_full >= 95 - 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolFull"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
     labels:
       alert_group: gjallarhorn-zfs
@@ -214,9 +227,9 @@ groups:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-zfs"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="removed"}[1ms])
@@ -232,22 +245,22 @@ groups:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"},"alert_state","no_data","","")
@@ -255,7 +268,7 @@ groups:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}
     labels:
@@ -264,18 +277,15 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-zfs
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-zfs
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-zfs
   - alert: ZfsPoolSuspended
@@ -286,11 +296,11 @@ groups:
       severity: critical
     annotations:
       action: 'Reconnect the disks (cable, power, enclosure), then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Do not reboot before that: unsaved writes are still in memory.'
-      condition: zfs_pool_state{state="suspended"} == 1{{range printf `gjallarhorn:no_data{alertname="ZfsPoolSuspended",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_pool_state{state="suspended"} == 1
       description: |-
         Too many disks of {{$labels.pool}} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolSuspended",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolSuspended",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, SUSPENDED alert cleared'
       runbook_url: /runbooks/ZfsPoolSuspended
       summary: |-
@@ -304,41 +314,41 @@ groups:
       severity: critical
     annotations:
       action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them (cable, power), then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
-      condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1{{range printf `gjallarhorn:no_data{alertname="ZfsPoolUnavailable",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
       description: |-
         {{$labels.pool}} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolUnavailable",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, UNAVAILABLE alert cleared'
       runbook_url: /runbooks/ZfsPoolUnavailable
       summary: |-
         {{stripPort $labels.instance}}: pool {{$labels.pool}} cannot be opened, its data is unavailable{{range query (printf `count(zfs_vdev_damaged{instance=%q,pool=%q} == 1)` $labels.instance $labels.pool) -}}
         . {{.Value}} {{if eq .Value 1.0}}disk is{{else}}disks are{{end}} missing{{else}}. Check cables and power{{end}}
   - alert: ZfsPoolStalled
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"} and gjallarhorn:alert:lasted{alertname="ZfsPoolStalled"} >= 60
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"} and gjallarhorn:alert:lasted >= 60
     labels:
       alert_group: ''
       alert_id: ''
       severity: critical
     annotations:
       action: Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then reseat or power-cycle the disk that is named there.
-      condition: zfs_pool_txg_syncing_seconds > 60{{range printf `gjallarhorn:no_data{alertname="ZfsPoolStalled",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_pool_txg_syncing_seconds > 60
       description: The disks of {{$labels.pool}} neither answer nor report an error, so `zpool status` still says ONLINE. Programs that write to the pool hang.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, stuck write alert cleared'
       runbook_url: /runbooks/ZfsPoolStalled
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not responding, write stuck for {{humanizeDuration $value}}. Check cable and controller'
   - alert: ZfsPoolMissing
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"} and gjallarhorn:alert:lasted{alertname="ZfsPoolMissing"} >= 300
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: critical
     annotations:
       action: 'See which pools can be imported: `zpool import`. Then run `zpool import {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
-      condition: zfs_pool_imported == 0{{range printf `gjallarhorn:no_data{alertname="ZfsPoolMissing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_pool_imported == 0
       description: '{{$labels.pool}} was here before the last boot, or is named in the exporter''s configuration, and is not imported now.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, missing pool alert cleared'
       runbook_url: /runbooks/ZfsPoolMissing
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not imported, its data is unavailable. Run zpool import {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
@@ -350,9 +360,9 @@ groups:
       severity: info
     annotations:
       action: 'If it was a mistake, see whether it can be imported: `zpool import`, for a destroyed pool `zpool import -D`.'
-      condition: time() - zfs_pool_removed_timestamp_seconds < 3600{{range printf `gjallarhorn:no_data{alertname="ZfsPoolRemoved",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - zfs_pool_removed_timestamp_seconds < 3600
       description: '{{$labels.pool}} was in use and is not any more. It is no longer watched, and not missed after a reboot.'
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolRemoved",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, removed pool alert cleared'
       runbook_url: /runbooks/ZfsPoolRemoved
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} was exported or destroyed. Nothing to do if that was you'
@@ -366,18 +376,18 @@ groups:
       action: |-
         {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
-      condition: zfs_vdev_redundancy_remaining <= 0{{range printf `gjallarhorn:no_data{alertname="ZfsRedundancyExhausted",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_vdev_redundancy_remaining <= 0
       description: |-
         {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}One vdev of {{$labels.pool}} has no redundancy left. If another of its disks fails, the whole pool is lost.{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, lost redundancy alert cleared'
       runbook_url: /runbooks/ZfsRedundancyExhausted
       summary: |-
         {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if query (printf `zfs_pool_state{%s,state="degraded"} == 1` $p)}} DEGRADED,{{end}} can lose 0 more disks. {{if eq $step "replace"}}Replace {{$name}} now{{else if eq $step "online"}}Bring {{$name}} online now{{else if eq $step "import"}}Disk ({{$name}}) has a new name{{else if eq $step "reconnect"}}Reconnect {{$name}} now{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}Resilvering{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
   - alert: ZfsPoolDegraded
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted{alertname="ZfsPoolDegraded"} >= 15
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted >= 15
     labels:
       alert_group: ''
       alert_id: ''
@@ -386,11 +396,11 @@ groups:
       action: |-
         {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
-      condition: zfs_pool_state{state="degraded"} == 1{{range printf `gjallarhorn:no_data{alertname="ZfsPoolDegraded",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_pool_state{state="degraded"} == 1
       description: |-
         {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
         {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} still serves all its data, but with fewer sound disks than it was built with.{{if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)}} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, DEGRADED alert cleared'
       runbook_url: /runbooks/ZfsPoolDegraded
       summary: |-
@@ -404,14 +414,14 @@ groups:
       severity: critical
     annotations:
       action: 'List the files as root: `zpool status -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Restore each from a backup or a snapshot, then run `zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
-      condition: zfs_pool_data_errors > 0{{range printf `gjallarhorn:no_data{alertname="ZfsDataErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_pool_data_errors > 0
       description: ZFS found data on {{$labels.pool}} that it could not repair from any copy. Reading it returns an error. All other data is fine.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDataErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDataErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, damaged files alert cleared'
       runbook_url: /runbooks/ZfsDataErrors
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has damaged files ({{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}). Restore them from a backup'
   - alert: ZfsDeviceErrors
-    expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted{alertname="ZfsDeviceErrors"} >= 120
+    expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
@@ -420,11 +430,11 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
-      condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0{{range printf `gjallarhorn:no_data{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
       description: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
@@ -442,11 +452,11 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
-      condition: increase(zfs_vdev_slow_ios_total[1h]) > 0{{range printf `gjallarhorn:no_data{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
       description: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
@@ -455,7 +465,7 @@ groups:
         {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} is very slow to answer. Check its cable and SMART
   - alert: ZfsSpareFailed
-    expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted{alertname="ZfsSpareFailed"} >= 300
+    expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
@@ -464,11 +474,11 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check its cable. If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
-      condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}{{range printf `gjallarhorn:no_data{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
       description: |-
         {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
@@ -477,21 +487,21 @@ groups:
         {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
   - alert: ZfsResilverStalled
-    expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted{alertname="ZfsResilverStalled"} >= 10800
+    expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted >= 10800
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
-      condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0{{range printf `gjallarhorn:no_data{alertname="ZfsResilverStalled",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
       description: Until the resilver has finished, {{$labels.pool}} can lose fewer disks than it was built for.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsResilverStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsResilverStalled",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, stalled resilver alert cleared'
       runbook_url: /runbooks/ZfsResilverStalled
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered anything for 3 hours. Check dmesg -T'
   - alert: ZfsScrubOverdue
-    expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"} and gjallarhorn:alert:lasted{alertname="ZfsScrubOverdue"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -500,37 +510,37 @@ groups:
       action: |-
         {{if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
         Import the pool, run `zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it again.{{else}}Start one: `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
-      condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400{{range printf `gjallarhorn:no_data{alertname="ZfsScrubOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
       description: A scrub reads all data and repairs silent corruption while there is still a good copy.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsScrubOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsScrubOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, overdue scrub alert cleared'
       runbook_url: /runbooks/ZfsScrubOverdue
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for {{$value}} days. Run zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
   - alert: ZfsPoolCapacity
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"} and gjallarhorn:alert:lasted{alertname="ZfsPoolCapacity"} >= 900
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Delete the oldest snapshots first.'
-      condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90{{range printf `gjallarhorn:no_data{alertname="ZfsPoolCapacity",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
       description: ZFS slows down above 90 %, and writes fail when the pool is full.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, 90 % full alert cleared'
       runbook_url: /runbooks/ZfsPoolCapacity
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full. Delete old snapshots or add disks'
   - alert: ZfsPoolFull
-    expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted{alertname="ZfsPoolFull"} >= 300
+    expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: critical
     annotations:
       action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Delete snapshots, or files that you can recreate.'
-      condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95{{range printf `gjallarhorn:no_data{alertname="ZfsPoolFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
       description: The pool is full, or will be within 12 hours at this rate. Then every write fails with "no space left on device".
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, almost full alert cleared'
       runbook_url: /runbooks/ZfsPoolFull
       summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}} % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. Delete old snapshots now'

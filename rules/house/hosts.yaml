@@ -7,20 +7,33 @@ groups:
 - name: gjallarhorn-house-hosts
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-hosts"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-hosts"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-hosts
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
+    labels:
+      alert_group: gjallarhorn-house-hosts
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house-hosts"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:check
     expr: |-
       label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20
-      or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - 90 / 100)) < 1.1 * 20) and on(job,instance,device) gjallarhorn:current{alertname="HostDiskFilling"} >= 3600)
+      or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - 90 / 100)) < 1.1 * 20) and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)
       * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
       or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
       or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
@@ -89,7 +102,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join((max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5)
-      or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3)) and on(job,instance,chip) gjallarhorn:current{alertname="HostTooHot"} >= 600)
+      or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3)) and on(job,instance,chip) gjallarhorn:held{alertname="HostTooHot"} >= 600)
       * on(job,instance,chip) group_left(alert_subject) topk by(job,instance,chip) (1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,"alert_id","/","job","instance","chip")
       or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") and on(job,instance,chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
       or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,chip,alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
@@ -116,7 +129,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 < (max by(job,instance,device) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,alert_subject) group_left() max by(job,instance,alert_subject) (max_over_time((label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,device) group_left() max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))[7d:15m]))) or max by(job,instance,device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))) / 125000)
+      label_join((max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 < (max by(job,instance,device) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,alert_subject) group_left() max by(job,instance,alert_subject) (max_over_time((label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,device) group_left() max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))[7d:15m]))) or max by(job,instance,device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))) / 125000
+      or on(job,instance,device) (max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 <= max by(job,instance,device) (gjallarhorn:last{alertname="HostLinkSlow"} and gjallarhorn:held{alertname="HostLinkSlow"} < 6 * 86400)) and on(job,instance,device) gjallarhorn:held{alertname="HostLinkSlow"} >= 900)
       * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") or 0 * max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)) ^ 0,"alert_id","/","job","instance","device")
       or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,alert_subject) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") and on(job,instance,device) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))
       or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,device,alert_subject) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)
@@ -145,9 +159,9 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="removed"}[1ms])
@@ -163,22 +177,22 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
@@ -186,7 +200,7 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}
     labels:
@@ -195,22 +209,19 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house-hosts
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-hosts
   - alert: HostDiskFilling
-    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted{alertname="HostDiskFilling"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -219,9 +230,9 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Find where it is mounted: `findmnt {{$labels.device}}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
-      condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20{{range printf `gjallarhorn:no_data{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20
       description: There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk of the system.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, disk space alert cleared
@@ -230,16 +241,16 @@ groups:
         {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than 90% full, {{printf "%.1f" $value}} GiB left. See what is large with du
   - alert: HostInodesLow
-    expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted{alertname="HostInodesLow"} >= 1800
+    expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted >= 1800
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Find folders with many small files: `sudo du -x --inodes / | sort -n | tail -20`.'
-      condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < 5{{range printf `gjallarhorn:no_data{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < 5
       description: Nothing can create a file when the inodes are used up, although `df -h` still shows free space.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, too many files alert cleared
@@ -255,37 +266,37 @@ groups:
       severity: warning
     annotations:
       action: 'Check the power supply and the cable first. Then read how the last run ended: `journalctl -b -1 -n 50`.'
-      condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= 3{{range printf `gjallarhorn:no_data{alertname="HostRebootLoop",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= 3
       description: A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can damage its disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: repeated reboots alert cleared'
       runbook_url: /runbooks/HostRebootLoop
       summary: '{{stripPort $labels.instance}}: rebooted {{$value}} times within an hour. Check its power supply, then its log'
   - alert: HostMemoryLow
-    expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted{alertname="HostMemoryLow"} >= 900
+    expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See what uses it: `top -o %MEM`. Restart it, or give it a limit.'
-      condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < 5{{range printf `gjallarhorn:no_data{alertname="HostMemoryLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < 5
       description: When memory runs out, the kernel kills the largest program, whatever that is.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: low memory alert cleared'
       runbook_url: /runbooks/HostMemoryLow
       summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory left, the kernel kills programs next. Run top -o %MEM'
   - alert: HostOutOfMemory
-    expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted{alertname="HostOutOfMemory"} >= 120
+    expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted >= 120
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See which program it was: `journalctl -k -g ''killed process''`. Then check whether it runs again.'
-      condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]))) > 0{{range printf `gjallarhorn:no_data{alertname="HostOutOfMemory",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]))) > 0
       description: A program needed more memory than the host had, or more than the limit of its container.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: out of memory alert cleared'
       runbook_url: /runbooks/HostOutOfMemory
       summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}} {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed process'''
@@ -297,9 +308,9 @@ groups:
       severity: critical
     annotations:
       action: 'Stop what writes important data, and shut the host down. The log names the memory module: `journalctl -k -g EDAC`.'
-      condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0{{range printf `gjallarhorn:no_data{alertname="EccUncorrected",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h]))) > 0
       description: ECC memory found an error that it could not correct. What was read from there is wrong, and may already be on a disk.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: memory error alert cleared'
       runbook_url: /runbooks/EccUncorrected
       summary: '{{stripPort $labels.instance}}: memory returned wrong data, files may get damaged. Shut down and replace the module'
@@ -311,23 +322,23 @@ groups:
       severity: warning
     annotations:
       action: 'See which module it is: `journalctl -k -g EDAC`. At the next occasion, take it out and put it back. If the errors return, replace it.'
-      condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10{{range printf `gjallarhorn:no_data{alertname="EccCorrected",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d])))) > 10
       description: ECC memory corrected these errors, so no data is wrong yet.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: corrected memory errors alert cleared'
       runbook_url: /runbooks/EccCorrected
       summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within a day, a module starts to fail. Reseat it'
   - alert: HostTooHot
-    expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted{alertname="HostTooHot"} >= 600
+    expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Check that all fans turn and that dust does not block the air. Then see what keeps the host busy: `top`.'
-      condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5){{range printf `gjallarhorn:no_data{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance, chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5)
       description: At its limit the device slows down or switches itself off.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} temperature alert cleared
@@ -336,44 +347,44 @@ groups:
         {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
   - alert: HostClockNotSynced
-    expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted{alertname="HostClockNotSynced"} >= 900
+    expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl set-ntp true`.'
-      condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16){{range printf `gjallarhorn:no_data{alertname="HostClockNotSynced",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds >= 16)
       description: No time server has set this clock for hours. A clock that is minutes off breaks TLS, logins with codes, and the cluster.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: clock alert cleared'
       runbook_url: /runbooks/HostClockNotSynced
       summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and certificates fail when it is wrong. Run timedatectl'
   - alert: HostUnitFailed
-    expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted{alertname="HostUnitFailed"} >= 600
+    expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Read why: `journalctl -u {{$labels.name}} -n 50`. Then start it: `sudo systemctl restart {{$labels.name}}`.'
-      condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"}) == 1{{range printf `gjallarhorn:no_data{alertname="HostUnitFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"}) == 1
       description: systemd has given up on this unit. It does not start again by itself.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
       runbook_url: /runbooks/HostUnitFailed
       summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not run. See systemctl status {{$labels.name}}'
   - alert: HostLinkSlow
-    expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted{alertname="HostLinkSlow"} >= 900
+    expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Replace the cable, or try another port of the switch.
-      condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d]){{range printf `gjallarhorn:no_data{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
       description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s. Backups and volumes on the network get ten times slower.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: |-
         {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         {{stripPort $labels.instance}}: {{$labels.device}}, slow network alert cleared

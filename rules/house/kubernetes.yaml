@@ -7,16 +7,29 @@ groups:
 - name: gjallarhorn-house-kubernetes
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-kubernetes"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
+    labels:
+      alert_group: gjallarhorn-house-kubernetes
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-house-kubernetes"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(instance) (label_replace(max by(node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on(node) kube_node_spec_unschedulable == 1,"instance","$1","node","(.+)")),"alert_id","/","instance")
@@ -66,7 +79,7 @@ groups:
     expr: |-
       label_join(100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 5 / 100 and kubelet_volume_stats_available_bytes < 10 * 2^30)
       unless on(namespace,persistentvolumeclaim) (last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h]) or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
-      or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * 5 / 100 and kubelet_volume_stats_available_bytes < 1.2 * 10 * 2^30)) and on(namespace,persistentvolumeclaim) gjallarhorn:current{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
+      or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * 5 / 100 and kubelet_volume_stats_available_bytes < 1.2 * 10 * 2^30)) and on(namespace,persistentvolumeclaim) gjallarhorn:held{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
       or gjallarhorn:current{alertname="VolumeFull"} and on(namespace,persistentvolumeclaim) (kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -114,9 +127,9 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="removed"}[1ms])
@@ -132,22 +145,22 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
@@ -155,7 +168,7 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}
     labels:
@@ -164,75 +177,72 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-house-kubernetes
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - alert: KubeNodeDown
-    expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted{alertname="KubeNodeDown"} >= 600
+    expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Check whether the host is up: `ping {{$labels.instance}}`. If it is, see why: `kubectl describe node {{$labels.instance}}`.'
-      condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"} == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1", "node", "(.+)"))
       description: Kubernetes starts the pods on other nodes, except those with a volume on this one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.instance}}: lost node alert cleared'
       runbook_url: /runbooks/KubeNodeDown
       summary: '{{$labels.instance}}: Kubernetes has lost this node, its pods do not run. Check power and network'
   - alert: KubeNodeEvicting
-    expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted{alertname="KubeNodeEvicting"} >= 600
+    expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See which pods were stopped: `kubectl get pods -A --field-selector status.phase=Failed`. {{if eq $labels.condition "DiskPressure"}}Then free space on the node.{{else}}Then give the largest app a limit.{{end}}'
-      condition: max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeEvicting",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (instance, condition) (label_replace(max by (node, condition) (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"}) == 1, "instance", "$1", "node", "(.+)"))
       description: The node has less {{if eq $labels.condition "DiskPressure"}}disk space{{else}}memory{{end}} left than Kubernetes keeps in reserve. The stopped pods start elsewhere, and the next node may be full soon.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeEvicting",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeEvicting",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.instance}}: full {{if eq $labels.condition "DiskPressure"}}disk{{else}}memory{{end}}, stopped pods alert cleared'
       runbook_url: /runbooks/KubeNodeEvicting
       summary: '{{$labels.instance}}: Kubernetes stops pods on this node, because its {{if eq $labels.condition "DiskPressure"}}disk is full. Delete files{{else}}memory is full. Move an app away{{end}}'
   - alert: AppDown
-    expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted{alertname="AppDown"} >= 900
+    expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted >= 900
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: '`kubectl -n {{$labels.namespace}} get pods`, then `kubectl -n {{$labels.namespace}} describe pod NAME`: the last lines say why it does not run.'
-      condition: kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0{{range printf `gjallarhorn:no_data{alertname="AppDown",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready == 0 or kube_daemonset_status_number_available == 0
       description: None of its pods is ready, so nobody can use it.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
       runbook_url: /runbooks/AppDown
       summary: |-
         {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
         . Run kubectl -n {{$labels.namespace}} get pods
   - alert: AppUpdateFailed
-    expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted{alertname="AppUpdateFailed"} >= 600
+    expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See why the new pod does not start: `kubectl -n {{$labels.namespace}} get pods`. To go back: `kubectl -n {{$labels.namespace}} rollout undo deployment {{$labels.app}}`, or revert the change in Git.'
-      condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"} == 1, "app", "$1", "deployment", "(.+)")){{range printf `gjallarhorn:no_data{alertname="AppUpdateFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"} == 1, "app", "$1", "deployment", "(.+)"))
       description: Nobody notices yet. If the old pod stops, for example at a reboot, the app is down.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppUpdateFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppUpdateFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.app}}: failed update alert cleared'
       runbook_url: /runbooks/AppUpdateFailed
       summary: '{{$labels.namespace}}/{{$labels.app}}: the new version does not start, the old one still runs. Run kubectl -n {{$labels.namespace}} get pods'
@@ -246,53 +256,53 @@ groups:
       action: |-
         {{range printf `gjallarhorn:current{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Compare its use with its limit: `kubectl -n {{$labels.namespace}} top pod {{$labels.pod}}`. Then raise `resources.limits.memory`.
-      condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1{{range printf `gjallarhorn:no_data{alertname="AppOutOfMemory",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"} == 1
       description: Kubernetes has started it again. If it always needs that much, this repeats.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppOutOfMemory",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" "" $labels.pod}}: out of memory alert cleared'
       runbook_url: /runbooks/AppOutOfMemory
       summary: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" "" $labels.pod}}: was killed, it needs more memory than its limit. Raise the limit'
   - alert: VolumeFull
-    expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted{alertname="VolumeFull"} >= 300
+    expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Delete something in the app, or make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.'
-      condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5{{range printf `gjallarhorn:no_data{alertname="VolumeFull",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes < 5
       description: A database on a full volume stops, and may not start again before there is space.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: full volume alert cleared'
       runbook_url: /runbooks/VolumeFull
       summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is almost full ({{printf "%.0f" $value}}% left), its app stops next. Make it larger'
   - alert: CronJobFailing
-    expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted{alertname="CronJobFailing"} >= 21600
+    expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted >= 21600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Read the log of the last run: `kubectl -n {{$labels.namespace}} get jobs`, then `kubectl -n {{$labels.namespace}} logs job/NAME`.'
-      condition: max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1){{range printf `gjallarhorn:no_data{alertname="CronJobFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1)
       description: This CronJob was started, and has not succeeded since.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CronJobFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CronJobFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.namespace}}/{{$labels.cronjob}}: failing job alert cleared'
       runbook_url: /runbooks/CronJobFailing
       summary: |-
         {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time() - max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q})) / 3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
         . Run kubectl -n {{$labels.namespace}} get jobs
   - alert: ClusterDnsFailing
-    expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted{alertname="ClusterDnsFailing"} >= 600
+    expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted >= 600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Read the log: `kubectl -n kube-system logs -l k8s-app=kube-dns --tail 50`. Most often the server that it forwards to does not respond.'
-      condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > 0.2{{range printf `gjallarhorn:no_data{alertname="ClusterDnsFailing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > 0.2
       description: CoreDNS cannot answer (SERVFAIL). Apps that need another name than those in the cluster fail or get slow.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ClusterDnsFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ClusterDnsFailing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: 'cluster: failing DNS alert cleared'
       runbook_url: /runbooks/ClusterDnsFailing
       summary: 'cluster: {{printf "%.0f" $value}}% of DNS queries fail, apps lose their connections. Check the DNS server of your network'

@@ -7,16 +7,29 @@ groups:
 - name: gjallarhorn-backup-optional
   rules:
   - record: gjallarhorn:alert:open
-    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-optional"}[1d]) >= 0
+    expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-backup-optional"}[1d]) >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:current
     expr: |-
       0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-optional"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: open
+  - record: gjallarhorn:held
+    expr: |-
+      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
+    labels:
+      alert_group: gjallarhorn-backup-optional
+  - record: gjallarhorn:last
+    expr: |-
+      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup-optional"}
+      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:open)
+    labels:
+      alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:check
     expr: |-
       label_join(time() - backup_running_since_timestamp_seconds
@@ -52,20 +65,13 @@ groups:
     expr: |-
       label_join(backup_free_bytes
       < on(job,instance,target) group_left()
-      0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d)),"alert_id","/","job","instance","target")
+      0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d))
+      or on(job,instance,target) (backup_free_bytes < on(job,instance,target) group_left() 0.5 * max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d) or on(job,instance,target) 0 * backup_free_bytes + on(job,target) group_left() max by(job,target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on(job,instance) up))) and on(job,instance,target) gjallarhorn:held{alertname="BackupSpaceLow"} >= 21600,"alert_id","/","job","instance","target")
       or gjallarhorn:current{alertname="BackupSpaceLow"} and on(job,instance,target) (backup_free_bytes
-      and on(job,instance,target) last_over_time(backup_free_bytes[1h] offset 7d))
+      and on(job,instance,target) max by(job,instance,target) (last_over_time(backup_free_bytes[1h] offset 7d) or on(job,instance,target) 0 * backup_free_bytes + on(job,target) group_left() max by(job,target) (last_over_time(backup_free_bytes[1h] offset 7d) unless on(job,instance) up)))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupSpaceLow
-      severity: warning
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupVerifyFailed"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupVerifyFailed
       severity: warning
   - record: gjallarhorn:check
     expr: |-
@@ -74,14 +80,6 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupVerifyOverdue
-      severity: warning
-  - record: gjallarhorn:check
-    expr: |-
-      label_join(backup_unreadable_snapshots > 0,"alert_id","/","job","instance","target")
-      or gjallarhorn:current{alertname="BackupDamaged"} and on(job,instance,target) (backup_unreadable_snapshots)
-    labels:
-      alert_group: gjallarhorn-backup-optional
-      alertname: BackupDamaged
       severity: warning
   - record: gjallarhorn:check
     expr: |-
@@ -107,9 +105,9 @@ groups:
     expr: |-
       gjallarhorn:current{alertname=~"BackupCopiesMissing"} and on() backup_target_info unless on(asset) backup_asset_needed_copies unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
       or gjallarhorn:current{alertname=~"BackupWatchedTwice"} and on() gjallarhorn_build_info unless on(kind,location) backup_target_info unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyFailed|BackupVerifyOverdue|BackupDamaged"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyFailed|BackupVerifyOverdue"} and on(job,instance,target) label_replace(gjallarhorn_source_up{role="backup"} == 1,"target","$1","item","(.+)") unless on(job,instance,target,item) backup_last_success_timestamp_seconds unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyFailed|BackupVerifyOverdue"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"} and on(job,instance,target) label_replace(gjallarhorn_source_up{role="backup"} == 1,"target","$1","item","(.+)") unless on(job,instance,target,item) backup_last_success_timestamp_seconds unless on(job,instance) (gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
+      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: removed
@@ -125,9 +123,9 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"} ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
       or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="removed"}[1ms])
@@ -143,22 +141,22 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
       + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}
+      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
       or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"})
+      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d]) and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:state
     expr: |-
       label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
       or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
       or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
@@ -166,7 +164,7 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])
+      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
       or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}
     labels:
@@ -175,54 +173,51 @@ groups:
     expr: vector(time())
     labels:
       alert_group: gjallarhorn-backup-optional
-  - record: gjallarhorn:no_data
-    expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-    labels:
-      alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-optional"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})) ^ 0)
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-optional"}[1ms])))
+      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})) ^ 0)
       * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup-optional
   - alert: BackupTakesTooLong
-    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"} and gjallarhorn:alert:lasted{alertname="BackupTakesTooLong"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupTakesTooLong"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'Look whether it still reads or writes: `systemctl status UNIT`, `iotop -o`. If it does not, stop it and start it again.'
-      condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupTakesTooLong",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: time() - backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time()
       description: The next backup cannot start, or runs beside this one.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupTakesTooLong",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}long backup run alert cleared'
       runbook_url: /runbooks/BackupTakesTooLong
       summary: |-
         {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end -}}
         {{$labels.target}}: backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} running for {{template "span" $value}}{{range query (printf `backup_usual_duration_seconds{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)}}, usually {{template "span" .Value}}{{end}}. Is it stuck?
   - alert: BackupInFuture
-    expr: gjallarhorn:alert:value{alertname="BackupInFuture"} and gjallarhorn:alert:lasted{alertname="BackupInFuture"} >= 300
+    expr: gjallarhorn:alert:value{alertname="BackupInFuture"} and gjallarhorn:alert:lasted >= 300
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: Compare `date` on the host that makes the backup and on {{stripPort $labels.instance}}. Correct the clock, then delete the backup with the wrong time.
-      condition: backup_in_future_timestamp_seconds - time() > 0{{range printf `gjallarhorn:no_data{alertname="BackupInFuture",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_in_future_timestamp_seconds - time() > 0
       description: It does not count before its time has come, so the backup may be reported as overdue.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupInFuture",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}backup in the future alert cleared'
       runbook_url: /runbooks/BackupInFuture
       summary: |-
         {{define "span"}}{{$unit:="days"}}{{$seconds:=86400}}{{if lt . 7200.0}}{{$unit = "min"}}{{$seconds = 60}}{{else if lt . 259200.0}}{{$unit = "h"}}{{$seconds = 3600}}{{end}}{{range query (printf "floor(vector(%f) / %d)" . $seconds)}}{{.Value}} {{$unit}}{{end}}{{end -}}
         {{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is dated {{template "span" $value}} ahead. Check the clocks
   - alert: BackupStaleLock
-    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"} and gjallarhorn:alert:lasted{alertname="BackupStaleLock"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupStaleLock"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
@@ -231,42 +226,28 @@ groups:
       action: |-
         {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         Start the replication again. If it refuses to resume: `zfs receive -A DATASET` on the copy.{{else}}`restic unlock` removes the locks of programs that do not run any more, and no others.{{end}}
-      condition: backup_stale_locks > 0{{range printf `gjallarhorn:no_data{alertname="BackupStaleLock",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_stale_locks > 0
       description: A run was interrupted and did not clean up.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStaleLock",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: stale lock alert cleared'
       runbook_url: /runbooks/BackupStaleLock
       summary: |-
         {{$labels.target}}: {{if query (printf `last_over_time(backup_target_info{instance=%q,target=%q,kind="zfs"}[1h])` $labels.instance $labels.target) -}}
         {{$value}} interrupted zfs receive, the next replication may fail. Resume or abort it{{else}}{{$value}} stale {{if eq $value 1.0}}lock stops{{else}}locks stop{{end}} the next backup or its clean-up. Run restic unlock{{end}}
   - alert: BackupSpaceLow
-    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"} and gjallarhorn:alert:lasted{alertname="BackupSpaceLow"} >= 21600
+    expr: gjallarhorn:alert:value{alertname="BackupSpaceLow"} and gjallarhorn:alert:lasted >= 21600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: See what uses the space, then delete old backups with the tool that made them, or add a disk.
-      condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d)){{range printf `gjallarhorn:no_data{alertname="BackupSpaceLow",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: backup_free_bytes < on (job, instance, target) group_left () 0.5 * max by (job, instance, target) (last_over_time(backup_free_bytes[1h] offset 7d))
       description: The backups stop when the disk is full.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupSpaceLow",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: low backup space alert cleared'
       runbook_url: /runbooks/BackupSpaceLow
       summary: '{{$labels.target}}: {{humanize1024 $value}}B left for backups, full within a week at this rate. Make room'
-  - alert: BackupVerifyFailed
-    expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed"}
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: Read the log of the verification. Make a new backup on another disk before you repair anything.
-      condition: backup_verify_failed_timestamp_seconds > 0{{range printf `gjallarhorn:no_data{alertname="BackupVerifyFailed",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
-      description: The stored data is damaged, or the verification itself did not work.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
-      over: '{{$labels.target}}: failed verification alert cleared'
-      runbook_url: /runbooks/BackupVerifyFailed
-      summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable. Read the log of its job'
   - alert: BackupVerifyOverdue
     expr: gjallarhorn:alert:value{alertname="BackupVerifyOverdue"}
     labels:
@@ -275,51 +256,37 @@ groups:
       severity: warning
     annotations:
       action: 'Start the verification by hand: `gjallarhorn-exporter run --target {{$labels.target}} --event verify -- COMMAND`. Then see why its timer did not.'
-      condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35{{range printf `gjallarhorn:no_data{alertname="BackupVerifyOverdue",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35
       description: Damaged backups look good until somebody reads them.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: overdue verification alert cleared'
       runbook_url: /runbooks/BackupVerifyOverdue
       summary: '{{$labels.target}}: backups were last verified {{$value}} days ago. Verify them again'
-  - alert: BackupDamaged
-    expr: gjallarhorn:alert:value{alertname="BackupDamaged"} and gjallarhorn:alert:lasted{alertname="BackupDamaged"} >= 1800
-    labels:
-      alert_group: ''
-      alert_id: ''
-      severity: warning
-    annotations:
-      action: '`journalctl -u gjallarhorn-exporter | grep snapshot` on {{stripPort $labels.instance}} names them. Then `restic check`.'
-      condition: backup_unreadable_snapshots > 0{{range printf `gjallarhorn:no_data{alertname="BackupDamaged",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
-      description: These snapshots cannot be restored. Where some files are damaged, others may be.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
-      over: '{{$labels.target}}: damaged snapshots alert cleared'
-      runbook_url: /runbooks/BackupDamaged
-      summary: '{{$labels.target}}: {{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing. Run restic check'
   - alert: BackupWatchedTwice
-    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted{alertname="BackupWatchedTwice"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupWatchedTwice"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: info
     annotations:
       action: Ask Prometheus for `backup_target_info{kind="{{$labels.kind}}"}` to see which they are. Remove the target from `/etc/gjallarhorn/exporter.yaml` on all but one.
-      condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1{{range printf `gjallarhorn:no_data{alertname="BackupWatchedTwice",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: count by (kind, location) (group by (instance, kind, location) (backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1
       description: Each of these exporters watches the backups of the whole cluster.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupWatchedTwice",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.kind}}: watched twice alert cleared'
       runbook_url: /runbooks/BackupWatchedTwice
       summary: '{{$labels.kind}}: {{$value}} exporters report the same backups, so each alert is sent {{$value}} times. Keep one'
   - alert: BackupCopiesMissing
-    expr: gjallarhorn:alert:value{alertname="BackupCopiesMissing"} and gjallarhorn:alert:lasted{alertname="BackupCopiesMissing"} >= 3600
+    expr: gjallarhorn:alert:value{alertname="BackupCopiesMissing"} and gjallarhorn:alert:lasted >= 3600
     labels:
       alert_group: ''
       alert_id: ''
       severity: warning
     annotations:
       action: 'See which copy is missing: `gjallarhorn-exporter explain backup` on the hosts that watch them. Start that backup by hand.'
-      condition: sum by (asset) (backup_asset_fresh_copies) < max by (asset) (backup_asset_needed_copies){{range printf `gjallarhorn:no_data{alertname="BackupCopiesMissing",alert_id=%q}` $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+      condition: sum by (asset) (backup_asset_fresh_copies) < max by (asset) (backup_asset_needed_copies)
       description: A fire, a thief or a mistake can take all copies that are in one place. What is left now may not be enough.
-      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopiesMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+      evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopiesMissing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.asset}}: missing copies alert cleared'
       runbook_url: /runbooks/BackupCopiesMissing
       summary: |-

@@ -12,11 +12,12 @@ use crate::template::Names;
 pub(crate) const CHECK: &str = "gjallarhorn:check";
 pub(crate) const OPEN: &str = "gjallarhorn:alert:open";
 pub(crate) const CURRENT: &str = "gjallarhorn:current";
+pub(crate) const HELD: &str = "gjallarhorn:held";
+pub(crate) const LAST: &str = "gjallarhorn:last";
 pub(crate) const LASTED: &str = "gjallarhorn:alert:lasted";
 pub(crate) const VALUE: &str = "gjallarhorn:alert:value";
 pub(crate) const STATE: &str = "gjallarhorn:alert:state";
 pub(crate) const EVIDENCE: &str = "gjallarhorn:evidence";
-pub(crate) const NO_DATA: &str = "gjallarhorn:no_data";
 
 /// The names of all recorded series.
 pub const RECORDED: &[&str] = &[
@@ -28,17 +29,21 @@ pub const RECORDED: &[&str] = &[
     "gjallarhorn:alert:last_seen",
     "gjallarhorn:alert:evaluated",
     CURRENT,
+    HELD,
+    LAST,
     CHECK,
     "gjallarhorn:fault",
     "gjallarhorn:labels",
     EVIDENCE,
-    NO_DATA,
 ];
 
 /// The longest outage of Prometheus that an alert outlasts. Each evaluation reads this much of the series of the open alerts.
 pub(crate) const MEMORY: &str = "1d";
 /// The labels that identify an alert in all of these series.
 pub(crate) const KEY: &str = "(alertname, severity, alert_id)";
+
+/// The alerts that a release had in an optional group, and that are essential now.
+pub(crate) const MOVED: [&str; 2] = ["BackupDamaged", "BackupVerifyFailed"];
 
 /// The rules that run before and after the checks of a group.
 #[derive(Deserialize)]
@@ -51,7 +56,8 @@ pub(crate) struct Memory {
 impl Memory {
     pub(crate) fn of(group: &str) -> Result<Memory> {
         let mut memory: Memory = yaml_serde::from_str(include_str!("memory.yaml"))?;
-        let built_in = [("name", group), ("memory", MEMORY), ("alert", KEY)];
+        let moved = MOVED.join("|");
+        let built_in = [("name", group), ("memory", MEMORY), ("alert", KEY), ("moved_names", &moved)];
         let built_in = built_in.map(|(name, value)| (name.to_owned(), value.to_owned()));
         let mut names = Names::new(memory.terms.clone().into_iter().chain(built_in));
         for rule in memory.before.iter_mut().chain(&mut memory.after) {

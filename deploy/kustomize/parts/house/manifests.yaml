@@ -94,15 +94,26 @@ spec:
       name: gjallarhorn-house-watchers
       rules:
       - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])
-          >= 0
+          >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
           0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
+          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d]) and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
+      - expr: |-
+          max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |-
+          0 * gjallarhorn:held{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}
+          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d]) and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
       - expr: |-
           label_join(max by(exported_namespace,namespace,name) (time() - certmanager_certificate_renewal_timestamp_seconds) > 86400,"alert_id","/","exported_namespace","namespace","name")
           or gjallarhorn:current{alertname="CertificateNotRenewed"} and on(exported_namespace,namespace,name) (certmanager_certificate_renewal_timestamp_seconds)
@@ -138,7 +149,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(group by(exported_namespace,name) (flux_resource_info{ready="False",suspended!="True"} or gotk_resource_info{ready="False",suspended!="true"})
-          or on(exported_namespace,name) (group by(exported_namespace,name) (flux_resource_info{ready="Unknown",suspended!="True"} or gotk_resource_info{ready="Unknown",suspended!="true"})) and on(exported_namespace,name) gjallarhorn:current{alertname="FluxStuck"} >= 1800,"alert_id","/","exported_namespace","name")
+          or on(exported_namespace,name) (group by(exported_namespace,name) (flux_resource_info{ready="Unknown",suspended!="True"} or gotk_resource_info{ready="Unknown",suspended!="true"})) and on(exported_namespace,name) gjallarhorn:held{alertname="FluxStuck"} >= 1800,"alert_id","/","exported_namespace","name")
           or gjallarhorn:current{alertname="FluxStuck"} and on(exported_namespace,name) (flux_resource_info{ready="True"} or gotk_resource_info{ready="True"})
         labels:
           alert_group: gjallarhorn-house-gitops
@@ -171,7 +182,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20
-          or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - 90 / 100)) < 1.1 * 20) and on(job,instance,device) gjallarhorn:current{alertname="HostDiskFilling"} >= 3600)
+          or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - 90 / 100)) < 1.1 * 20) and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)
           * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
           or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
           or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
@@ -240,7 +251,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join((max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5)
-          or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3)) and on(job,instance,chip) gjallarhorn:current{alertname="HostTooHot"} >= 600)
+          or on(job,instance,chip) (max by(job,instance,chip) (node_hwmon_temp_celsius >= on(job,instance,chip,sensor) group_left() min by(job,instance,chip,sensor) ((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3)) and on(job,instance,chip) gjallarhorn:held{alertname="HostTooHot"} >= 600)
           * on(job,instance,chip) group_left(alert_subject) topk by(job,instance,chip) (1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") or 0 * node_hwmon_temp_celsius) ^ 0,"alert_id","/","job","instance","chip")
           or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,alert_subject) (label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)") and on(job,instance,chip) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
           or gjallarhorn:current{alertname="HostTooHot"} and on(job,instance,chip,alert_subject) (node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
@@ -267,7 +278,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 < (max by(job,instance,device) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,alert_subject) group_left() max by(job,instance,alert_subject) (max_over_time((label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,device) group_left() max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))[7d:15m]))) or max by(job,instance,device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))) / 125000)
+          label_join((max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 < (max by(job,instance,device) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,alert_subject) group_left() max by(job,instance,alert_subject) (max_over_time((label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") * on(job,instance,device) group_left() max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))[7d:15m]))) or max by(job,instance,device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))) / 125000
+          or on(job,instance,device) (max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0) / 125000 <= max by(job,instance,device) (gjallarhorn:last{alertname="HostLinkSlow"} and gjallarhorn:held{alertname="HostLinkSlow"} < 6 * 86400)) and on(job,instance,device) gjallarhorn:held{alertname="HostLinkSlow"} >= 900)
           * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") or 0 * max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)) ^ 0,"alert_id","/","job","instance","device")
           or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,alert_subject) (label_replace(node_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)") and on(job,instance,device) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0))
           or gjallarhorn:current{alertname="HostLinkSlow"} and on(job,instance,device,alert_subject) max by(job,instance,device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)
@@ -333,7 +345,7 @@ spec:
       - expr: |-
           label_join(100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 5 / 100 and kubelet_volume_stats_available_bytes < 10 * 2^30)
           unless on(namespace,persistentvolumeclaim) (last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h]) or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
-          or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * 5 / 100 and kubelet_volume_stats_available_bytes < 1.2 * 10 * 2^30)) and on(namespace,persistentvolumeclaim) gjallarhorn:current{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
+          or on(namespace,persistentvolumeclaim) (100 * min by(namespace,persistentvolumeclaim) ((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes == 0) < 1.2 * 5 / 100 and kubelet_volume_stats_available_bytes < 1.2 * 10 * 2^30)) and on(namespace,persistentvolumeclaim) gjallarhorn:held{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
           or gjallarhorn:current{alertname="VolumeFull"} and on(namespace,persistentvolumeclaim) (kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
         labels:
           alert_group: gjallarhorn-house-kubernetes
@@ -372,7 +384,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < 5
-          or on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < 5 + 1) and on(job) gjallarhorn:current{alertname="MinioFull"} >= 1800,"alert_id","/","job")
+          or on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes) < 5 + 1) and on(job) gjallarhorn:held{alertname="MinioFull"} >= 1800,"alert_id","/","job")
           or gjallarhorn:current{alertname="MinioFull"} and on(job) (100 * max by(job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes))
         labels:
           alert_group: gjallarhorn-house-stores
@@ -404,7 +416,7 @@ spec:
       - expr: |-
           label_join(max by(job,instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"}) == 0
           unless on(job) up{job=~"kubelet|apiserver"} == 1
-          or on(job,instance) (up == 0) and on(job,instance) gjallarhorn:current{alertname="ScrapeFailing"} >= 900,"alert_id","/","job","instance")
+          or on(job,instance) (up == 0) and on(job,instance) gjallarhorn:held{alertname="ScrapeFailing"} >= 900,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="ScrapeFailing"} and on(job,instance) (up)
         labels:
           alert_group: gjallarhorn-house-watchers
@@ -421,9 +433,9 @@ spec:
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
-          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} ^ 0)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
           or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])),"alert_id","/","alert_id","alert_subject")
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms]))
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="removed"}[1ms])
@@ -437,27 +449,27 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
+          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
           + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
-          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}
+          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
           or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |-
-          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
+          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1d]) and gjallarhorn:alert:lasted)
           unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
           or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
           or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} < time() - 604800) + time(),"alert_state","expired","","")
           or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms])
+          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
           or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
           or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}
         labels: {}
@@ -466,17 +478,14 @@ spec:
         labels:
           alert_group: gjallarhorn-house-watchers
         record: gjallarhorn:alert:evaluated
-      - expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})
-          and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-        labels: {}
-        record: gjallarhorn:no_data
       - expr: |-
-          label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])))
-          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})) ^ 0)
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"}[1ms])))
+          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(house-certificates|house-disks|house-gitops|house-hosts|house-kubernetes|house-stores|house-watchers)"})) ^ 0)
           * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-watchers"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
           "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
           "format",",","alert_state","seen","alertname","severity","format","interval"),
-          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+          "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: CertificateNotRenewed
@@ -484,19 +493,19 @@ spec:
           action: 'Read the reason: `kubectl get challenges -A`, then `kubectl -n {{or $labels.exported_namespace
             $labels.namespace}} describe certificate {{$labels.name}}`.'
           condition: max by (exported_namespace, namespace, name) (time() - certmanager_certificate_renewal_timestamp_seconds)
-            > 86400{{range printf `gjallarhorn:no_data{alertname="CertificateNotRenewed",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 86400
           description: cert-manager tries again and again, and fails. Most often the DNS
             entry or the token of the DNS provider has changed.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertificateNotRenewed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate
             alert cleared'
           runbook_url: /runbooks/CertificateNotRenewed
           summary: |-
             {{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: certificate{{with query (printf `(max(certmanager_certificate_expiration_timestamp_seconds{name=%q,namespace=%q,exported_namespace=%q} > 0) - time()) / 86400` $labels.name $labels.namespace $labels.exported_namespace)}}{{if lt (first .).Value 0.0}} expired, browsers refuse it{{else}} is not renewed, expires in {{printf "%.0f" (first .).Value}} days{{end}}{{else}} was not issued, browsers refuse the website{{end -}}
             . Run kubectl get challenges -A
-        expr: gjallarhorn:alert:value{alertname="CertificateNotRenewed"} and gjallarhorn:alert:lasted{alertname="CertificateNotRenewed"}
+        expr: gjallarhorn:alert:value{alertname="CertificateNotRenewed"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -508,12 +517,12 @@ spec:
             {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Check the backup of what is on it. Test the disk overnight: `sudo smartctl -t long /dev/{{$labels.device}}`.
           condition: delta(smartctl_device_attribute{attribute_id=~"197|198",attribute_value_type="raw"}[1d])
-            > 0{{range printf `gjallarhorn:no_data{alertname="DiskBadSectors",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0
           description: The disk cannot read these sectors. What was in them is lost, unless
             a pool or a backup has it.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskBadSectors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="DiskBadSectors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}}, new bad sectors alert cleared
@@ -530,16 +539,16 @@ spec:
         annotations:
           action: 'Read the reason: `flux get all -A --status-selector ready=false`.'
           condition: group by (exported_namespace, name) (flux_resource_info{ready="False",suspended!="True"}
-            or gotk_resource_info{ready="False",suspended!="true"}){{range printf `gjallarhorn:no_data{alertname="FluxStuck",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            or gotk_resource_info{ready="False",suspended!="true"})
           description: The cluster keeps running as it was.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="FluxStuck",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux alert cleared'
           runbook_url: /runbooks/FluxStuck
           summary: '{{$labels.exported_namespace}}/{{$labels.name}}: Flux cannot apply it,
             changes in Git have no effect. Run flux get all -A'
-        expr: gjallarhorn:alert:value{alertname="FluxStuck"} and gjallarhorn:alert:lasted{alertname="FluxStuck"}
+        expr: gjallarhorn:alert:value{alertname="FluxStuck"} and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -550,16 +559,16 @@ spec:
           action: 'Read the reason: `argocd app get {{$labels.name}}`, or open the app in
             Argo CD.'
           condition: max by (name) (argocd_app_info{autosync_enabled="true",sync_status!="Synced"})
-            == 1{{range printf `gjallarhorn:no_data{alertname="ArgoAppStuck",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1
           description: The cluster keeps running as it was.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ArgoAppStuck",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.name}}: Argo CD alert cleared'
           runbook_url: /runbooks/ArgoAppStuck
           summary: '{{$labels.name}}: Argo CD cannot apply it, changes in Git have no effect.
             Run argocd app get {{$labels.name}}'
-        expr: gjallarhorn:alert:value{alertname="ArgoAppStuck"} and gjallarhorn:alert:lasted{alertname="ArgoAppStuck"}
+        expr: gjallarhorn:alert:value{alertname="ArgoAppStuck"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -570,17 +579,17 @@ spec:
           action: 'Encrypt it again with `kubeseal`. If all secrets fail after a new installation,
             restore the old key instead: the runbook says how.'
           condition: min by (exported_namespace, namespace, name) (sealed_secrets_controller_condition_info{condition="Synced"})
-            == -1{{range printf `gjallarhorn:no_data{alertname="SealedSecretFailed",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == -1
           description: The app that needs this secret keeps the old value, or does not start.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SealedSecretFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}: sealed
             secret alert cleared'
           runbook_url: /runbooks/SealedSecretFailed
           summary: '{{or $labels.exported_namespace $labels.namespace}}/{{$labels.name}}:
             this cluster cannot decrypt the secret. Encrypt it again with kubeseal'
-        expr: gjallarhorn:alert:value{alertname="SealedSecretFailed"} and gjallarhorn:alert:lasted{alertname="SealedSecretFailed"}
+        expr: gjallarhorn:alert:value{alertname="SealedSecretFailed"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -593,12 +602,12 @@ spec:
             Find where it is mounted: `findmnt {{$labels.device}}`. Then find what is large there: `sudo du -xh FOLDER | sort -h | tail -20`.
           condition: min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}
             / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90
-            / 100) < 20{{range printf `gjallarhorn:no_data{alertname="HostDiskFilling",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            / 100) < 20
           description: There is still time. HostDiskFull is critical when less than 2 GiB
             is left on the disk of the system.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFilling",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, disk space alert cleared
@@ -606,7 +615,7 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="HostDiskFilling",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} is more than 90% full, {{printf "%.1f" $value}} GiB left. See what is large with du
-        expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted{alertname="HostDiskFilling"}
+        expr: gjallarhorn:alert:value{alertname="HostDiskFilling"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -617,12 +626,12 @@ spec:
           action: 'Find folders with many small files: `sudo du -x --inodes / | sort -n
             | tail -20`.'
           condition: 100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"}
-            / node_filesystem_files) < 5{{range printf `gjallarhorn:no_data{alertname="HostInodesLow",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            / node_filesystem_files) < 5
           description: Nothing can create a file when the inodes are used up, although `df
             -h` still shows free space.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostInodesLow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}}, too many files alert cleared
@@ -630,7 +639,7 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="HostInodesLow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^/dev/(mapper/)?" "" $labels.device}} has too many files ({{printf "%.0f" $value}}% of inodes left), soon no new ones. Delete old ones
-        expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted{alertname="HostInodesLow"}
+        expr: gjallarhorn:alert:value{alertname="HostInodesLow"} and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -641,12 +650,12 @@ spec:
           action: 'Check the power supply and the cable first. Then read how the last run
             ended: `journalctl -b -1 -n 50`.'
           condition: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m]))
-            >= 3{{range printf `gjallarhorn:no_data{alertname="HostRebootLoop",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            >= 3
           description: A weak power supply, a watchdog or a kernel panic restarts this host.
             Each time it can damage its disk.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostRebootLoop",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: repeated reboots alert cleared'
           runbook_url: /runbooks/HostRebootLoop
           summary: '{{stripPort $labels.instance}}: rebooted {{$value}} times within an
@@ -662,17 +671,17 @@ spec:
           condition: 100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max
             by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or
             0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job,
-            instance) (node_memory_MemTotal_bytes) < 5{{range printf `gjallarhorn:no_data{alertname="HostMemoryLow",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            instance) (node_memory_MemTotal_bytes) < 5
           description: When memory runs out, the kernel kills the largest program, whatever
             that is.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostMemoryLow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: low memory alert cleared'
           runbook_url: /runbooks/HostMemoryLow
           summary: '{{stripPort $labels.instance}}: only {{printf "%.0f" $value}}% of memory
             left, the kernel kills programs next. Run top -o %MEM'
-        expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted{alertname="HostMemoryLow"}
+        expr: gjallarhorn:alert:value{alertname="HostMemoryLow"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -683,18 +692,18 @@ spec:
           action: 'See which program it was: `journalctl -k -g ''killed process''`. Then
             check whether it runs again.'
           condition: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m])))
-            > 0{{range printf `gjallarhorn:no_data{alertname="HostOutOfMemory",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0
           description: A program needed more memory than the host had, or more than the
             limit of its container.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostOutOfMemory",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: out of memory alert cleared'
           runbook_url: /runbooks/HostOutOfMemory
           summary: '{{stripPort $labels.instance}}: out of memory, the kernel killed {{$value}}
             {{if eq $value 1.0}}program{{else}}programs{{end}}. Run journalctl -k -g ''killed
             process'''
-        expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted{alertname="HostOutOfMemory"}
+        expr: gjallarhorn:alert:value{alertname="HostOutOfMemory"} and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -705,12 +714,12 @@ spec:
           action: 'Stop what writes important data, and shut the host down. The log names
             the memory module: `journalctl -k -g EDAC`.'
           condition: sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_uncorrectable_errors_total[1h])))
-            > 0{{range printf `gjallarhorn:no_data{alertname="EccUncorrected",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0
           description: ECC memory found an error that it could not correct. What was read
             from there is wrong, and may already be on a disk.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccUncorrected",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: memory error alert cleared'
           runbook_url: /runbooks/EccUncorrected
           summary: '{{stripPort $labels.instance}}: memory returned wrong data, files may
@@ -725,11 +734,11 @@ spec:
           action: 'See which module it is: `journalctl -k -g EDAC`. At the next occasion,
             take it out and put it back. If the errors return, replace it.'
           condition: floor(sum by (job, instance) (max by (job, instance, controller) (increase(node_edac_correctable_errors_total[1d]))))
-            > 10{{range printf `gjallarhorn:no_data{alertname="EccCorrected",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 10
           description: ECC memory corrected these errors, so no data is wrong yet.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccCorrected",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: corrected memory errors alert cleared'
           runbook_url: /runbooks/EccCorrected
           summary: '{{stripPort $labels.instance}}: {{$value}} memory errors corrected within
@@ -745,11 +754,11 @@ spec:
             what keeps the host busy: `top`.'
           condition: max by (job, instance, chip) (node_hwmon_temp_celsius >= on (job, instance,
             chip, sensor) group_left () min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius
-            > 40) < 130) - 5){{range printf `gjallarhorn:no_data{alertname="HostTooHot",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 40) < 130) - 5)
           description: At its limit the device slows down or switches itself off.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostTooHot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} temperature alert cleared
@@ -757,7 +766,7 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="HostTooHot",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{reReplaceAll "^(platform|nvme|thermal_thermal)_" "" $labels.chip}} at {{printf "%.0f" $value}} °C, close to its limit. Check fans and dust
-        expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted{alertname="HostTooHot"}
+        expr: gjallarhorn:alert:value{alertname="HostTooHot"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -768,17 +777,17 @@ spec:
           action: 'Run `timedatectl`. If it says `NTP service: inactive`: `sudo timedatectl
             set-ntp true`.'
           condition: max by (job, instance) (node_timex_sync_status == 0 and node_timex_maxerror_seconds
-            >= 16){{range printf `gjallarhorn:no_data{alertname="HostClockNotSynced",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            >= 16)
           description: No time server has set this clock for hours. A clock that is minutes
             off breaks TLS, logins with codes, and the cluster.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostClockNotSynced",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: clock alert cleared'
           runbook_url: /runbooks/HostClockNotSynced
           summary: '{{stripPort $labels.instance}}: clock is not synchronised, logins and
             certificates fail when it is wrong. Run timedatectl'
-        expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted{alertname="HostClockNotSynced"}
+        expr: gjallarhorn:alert:value{alertname="HostClockNotSynced"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -789,16 +798,16 @@ spec:
           action: 'Read why: `journalctl -u {{$labels.name}} -n 50`. Then start it: `sudo
             systemctl restart {{$labels.name}}`.'
           condition: max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"})
-            == 1{{range printf `gjallarhorn:no_data{alertname="HostUnitFailed",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1
           description: systemd has given up on this unit. It does not start again by itself.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostUnitFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.name}}, failed unit alert cleared'
           runbook_url: /runbooks/HostUnitFailed
           summary: '{{stripPort $labels.instance}}: {{$labels.name}} failed and does not
             run. See systemctl status {{$labels.name}}'
-        expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted{alertname="HostUnitFailed"}
+        expr: gjallarhorn:alert:value{alertname="HostUnitFailed"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -807,13 +816,12 @@ spec:
       - alert: HostLinkSlow
         annotations:
           action: Replace the cable, or try another port of the switch.
-          condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d]){{range
-            printf `gjallarhorn:no_data{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
           description: One damaged wire in the cable is enough for 100 instead of 1000 Mbit/s.
             Backups and volumes on the network get ten times slower.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostLinkSlow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{$labels.device}}, slow network alert cleared
@@ -821,7 +829,7 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="HostLinkSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: {{$labels.device}} runs at {{$value}}{{with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device)}} instead of {{(first .).Value}}{{end}} Mbit/s. Replace the cable
-        expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted{alertname="HostLinkSlow"}
+        expr: gjallarhorn:alert:value{alertname="HostLinkSlow"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -833,17 +841,17 @@ spec:
             see why: `kubectl describe node {{$labels.instance}}`.'
           condition: max by (instance) (label_replace(max by (node) (kube_node_status_condition{condition="Ready",status="true"}
             == 0) unless on (node) kube_node_spec_unschedulable == 1, "instance", "$1",
-            "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            "node", "(.+)"))
           description: Kubernetes starts the pods on other nodes, except those with a volume
             on this one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.instance}}: lost node alert cleared'
           runbook_url: /runbooks/KubeNodeDown
           summary: '{{$labels.instance}}: Kubernetes has lost this node, its pods do not
             run. Check power and network'
-        expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted{alertname="KubeNodeDown"}
+        expr: gjallarhorn:alert:value{alertname="KubeNodeDown"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -856,20 +864,20 @@ spec:
             give the largest app a limit.{{end}}'
           condition: max by (instance, condition) (label_replace(max by (node, condition)
             (kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"})
-            == 1, "instance", "$1", "node", "(.+)")){{range printf `gjallarhorn:no_data{alertname="KubeNodeEvicting",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1, "instance", "$1", "node", "(.+)"))
           description: The node has less {{if eq $labels.condition "DiskPressure"}}disk
             space{{else}}memory{{end}} left than Kubernetes keeps in reserve. The stopped
             pods start elsewhere, and the next node may be full soon.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubeNodeEvicting",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.instance}}: full {{if eq $labels.condition "DiskPressure"}}disk{{else}}memory{{end}},
             stopped pods alert cleared'
           runbook_url: /runbooks/KubeNodeEvicting
           summary: '{{$labels.instance}}: Kubernetes stops pods on this node, because its
             {{if eq $labels.condition "DiskPressure"}}disk is full. Delete files{{else}}memory
             is full. Move an app away{{end}}'
-        expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted{alertname="KubeNodeEvicting"}
+        expr: gjallarhorn:alert:value{alertname="KubeNodeEvicting"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -880,17 +888,17 @@ spec:
           action: '`kubectl -n {{$labels.namespace}} get pods`, then `kubectl -n {{$labels.namespace}}
             describe pod NAME`: the last lines say why it does not run.'
           condition: kube_deployment_status_replicas_available == 0 or kube_statefulset_status_replicas_ready
-            == 0 or kube_daemonset_status_number_available == 0{{range printf `gjallarhorn:no_data{alertname="AppDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 0 or kube_daemonset_status_number_available == 0
           description: None of its pods is ready, so nobody can use it.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.namespace}}/{{$labels.app}}: app down alert cleared'
           runbook_url: /runbooks/AppDown
           summary: |-
             {{$labels.namespace}}/{{$labels.app}}: has been down for 15 min{{with query (printf `topk(1, count by (reason) (kube_pod_container_status_waiting_reason{namespace=%q,pod=~"%s-.+"} == 1))` $labels.namespace $labels.app)}} ({{(first .).Labels.reason}}){{end -}}
             . Run kubectl -n {{$labels.namespace}} get pods
-        expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted{alertname="AppDown"}
+        expr: gjallarhorn:alert:value{alertname="AppDown"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -902,17 +910,17 @@ spec:
             get pods`. To go back: `kubectl -n {{$labels.namespace}} rollout undo deployment
             {{$labels.app}}`, or revert the change in Git.'
           condition: max by (namespace, app) (label_replace(kube_deployment_status_condition{condition="Progressing",status="false"}
-            == 1, "app", "$1", "deployment", "(.+)")){{range printf `gjallarhorn:no_data{alertname="AppUpdateFailed",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1, "app", "$1", "deployment", "(.+)"))
           description: Nobody notices yet. If the old pod stops, for example at a reboot,
             the app is down.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppUpdateFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.namespace}}/{{$labels.app}}: failed update alert cleared'
           runbook_url: /runbooks/AppUpdateFailed
           summary: '{{$labels.namespace}}/{{$labels.app}}: the new version does not start,
             the old one still runs. Run kubectl -n {{$labels.namespace}} get pods'
-        expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted{alertname="AppUpdateFailed"}
+        expr: gjallarhorn:alert:value{alertname="AppUpdateFailed"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -925,12 +933,12 @@ spec:
             Compare its use with its limit: `kubectl -n {{$labels.namespace}} top pod {{$labels.pod}}`. Then raise `resources.limits.memory`.
           condition: increase(kube_pod_container_status_restarts_total[15m]) > 0 and ignoring
             (reason) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}
-            == 1{{range printf `gjallarhorn:no_data{alertname="AppOutOfMemory",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1
           description: Kubernetes has started it again. If it always needs that much, this
             repeats.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AppOutOfMemory",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.namespace}}/{{reReplaceAll "-[0-9a-z]{6,10}-[0-9a-z]{5}$" ""
             $labels.pod}}: out of memory alert cleared'
           runbook_url: /runbooks/AppOutOfMemory
@@ -947,18 +955,18 @@ spec:
           action: 'Delete something in the app, or make the volume larger: `kubectl -n {{$labels.namespace}}
             edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.'
           condition: 100 * kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes
-            < 5{{range printf `gjallarhorn:no_data{alertname="VolumeFull",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            < 5
           description: A database on a full volume stops, and may not start again before
             there is space.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VolumeFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: full volume alert
             cleared'
           runbook_url: /runbooks/VolumeFull
           summary: '{{$labels.namespace}}/{{$labels.persistentvolumeclaim}}: volume is almost
             full ({{printf "%.0f" $value}}% left), its app stops next. Make it larger'
-        expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted{alertname="VolumeFull"}
+        expr: gjallarhorn:alert:value{alertname="VolumeFull"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -971,17 +979,17 @@ spec:
           condition: max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time
             > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time
             unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend
-            == 1){{range printf `gjallarhorn:no_data{alertname="CronJobFailing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1)
           description: This CronJob was started, and has not succeeded since.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CronJobFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.namespace}}/{{$labels.cronjob}}: failing job alert cleared'
           runbook_url: /runbooks/CronJobFailing
           summary: |-
             {{$labels.namespace}}/{{$labels.cronjob}}:{{with query (printf `(time() - max(kube_cronjob_status_last_successful_time{namespace=%q,cronjob=%q})) / 3600` $labels.namespace $labels.cronjob)}} last success {{printf "%.0f" (first .).Value}} h ago{{else}} has never succeeded{{end -}}
             . Run kubectl -n {{$labels.namespace}} get jobs
-        expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted{alertname="CronJobFailing"}
+        expr: gjallarhorn:alert:value{alertname="CronJobFailing"} and gjallarhorn:alert:lasted
           >= 21600
         labels:
           alert_group: ""
@@ -993,17 +1001,17 @@ spec:
             50`. Most often the server that it forwards to does not respond.'
           condition: 100 * sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))
             / sum(rate(coredns_dns_responses_total[5m])) > 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))
-            > 0.2{{range printf `gjallarhorn:no_data{alertname="ClusterDnsFailing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0.2
           description: CoreDNS cannot answer (SERVFAIL). Apps that need another name than
             those in the cluster fail or get slow.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ClusterDnsFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: 'cluster: failing DNS alert cleared'
           runbook_url: /runbooks/ClusterDnsFailing
           summary: 'cluster: {{printf "%.0f" $value}}% of DNS queries fail, apps lose their
             connections. Check the DNS server of your network'
-        expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted{alertname="ClusterDnsFailing"}
+        expr: gjallarhorn:alert:value{alertname="ClusterDnsFailing"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1015,16 +1023,16 @@ spec:
             with the tool that made them.'
           condition: 100 * max by (job) (minio_cluster_capacity_usable_free_bytes / minio_cluster_capacity_usable_total_bytes
             or minio_cluster_health_capacity_usable_free_bytes / minio_cluster_health_capacity_usable_total_bytes)
-            < 5{{range printf `gjallarhorn:no_data{alertname="MinioFull",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+            < 5
           description: Whatever is stored there cannot be written when it is full.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.job}}: full MinIO alert cleared'
           runbook_url: /runbooks/MinioFull
           summary: '{{$labels.job}}: MinIO is almost full ({{printf "%.0f" $value}}% left),
             backups fail next. Delete old ones'
-        expr: gjallarhorn:alert:value{alertname="MinioFull"} and gjallarhorn:alert:lasted{alertname="MinioFull"}
+        expr: gjallarhorn:alert:value{alertname="MinioFull"} and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -1035,16 +1043,16 @@ spec:
           action: 'See which drive it is: `mc admin info ALIAS`. Then check whether its
             disk is mounted.'
           condition: max by (job) (minio_cluster_drive_offline_total or minio_cluster_health_drives_offline_count)
-            > 0{{range printf `gjallarhorn:no_data{alertname="MinioDriveOffline",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0
           description: MinIO spreads data over its drives and survives the loss of some.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MinioDriveOffline",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.job}}: MinIO drive alert cleared'
           runbook_url: /runbooks/MinioDriveOffline
           summary: '{{$labels.job}}: MinIO has lost {{$value}} {{if eq $value 1.0}}drive{{else}}drives{{end}},
             backups may become unreadable. Run mc admin info'
-        expr: gjallarhorn:alert:value{alertname="MinioDriveOffline"} and gjallarhorn:alert:lasted{alertname="MinioDriveOffline"}
+        expr: gjallarhorn:alert:value{alertname="MinioDriveOffline"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1056,18 +1064,18 @@ spec:
             logs -l app.kubernetes.io/name=prometheus`, or `kubectl -n $(kubectl get prometheus
             -A -o jsonpath=''{.items[0].metadata.namespace}'') logs -l app.kubernetes.io/name=alertmanager`.'
           condition: min by (job, instance) (prometheus_config_last_reload_successful or
-            alertmanager_config_last_reload_successful) == 0{{range printf `gjallarhorn:no_data{alertname="ConfigRejected",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            alertmanager_config_last_reload_successful) == 0
           description: New rules and targets are not in use. After a restart, the program
             will not start at all.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ConfigRejected",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.job}}, rejected configuration
             alert cleared'
           runbook_url: /runbooks/ConfigRejected
           summary: '{{stripPort $labels.instance}}: {{$labels.job}} rejected its new configuration,
             the old one is in use. Read its log'
-        expr: gjallarhorn:alert:value{alertname="ConfigRejected"} and gjallarhorn:alert:lasted{alertname="ConfigRejected"}
+        expr: gjallarhorn:alert:value{alertname="ConfigRejected"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1078,16 +1086,16 @@ spec:
           action: The targets page of Prometheus (`/targets`) has the error. Start the exporter,
             or remove the target from `prometheus.yml`.
           condition: max by (job, instance) (up{job!~".*gjallarhorn-.*|kube-(controller-manager|scheduler|proxy|etcd)"})
-            == 0 unless on (job) up{job=~"kubelet|apiserver"} == 1{{range printf `gjallarhorn:no_data{alertname="ScrapeFailing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 0 unless on (job) up{job=~"kubelet|apiserver"} == 1
           description: Prometheus has had no metrics from this target for 15 min.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ScrapeFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.job}}, failing scrape alert cleared'
           runbook_url: /runbooks/ScrapeFailing
           summary: '{{stripPort $labels.instance}}: {{$labels.job}} does not respond to
             Prometheus, its alerts cannot fire. Is it running?'
-        expr: gjallarhorn:alert:value{alertname="ScrapeFailing"} and gjallarhorn:alert:lasted{alertname="ScrapeFailing"}
+        expr: gjallarhorn:alert:value{alertname="ScrapeFailing"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""

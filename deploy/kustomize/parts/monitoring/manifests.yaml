@@ -224,18 +224,29 @@ spec:
       name: gjallarhorn-watching
       rules:
       - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])
-          >= 0
+          >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
           0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |-
+          max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |-
+          0 * gjallarhorn:held{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
+          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
+      - expr: |-
           label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 10 / 100) < 2
-          or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * 10 / 100) < 1.1 * 2) and on(job,instance,device) gjallarhorn:current{alertname="HostDiskFull"} >= 300)
+          or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * 10 / 100) < 1.1 * 2) and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFull"} >= 300)
           * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
           or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
           or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
@@ -336,7 +347,7 @@ spec:
           label_join(max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
           unless
           max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
-          or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() gjallarhorn:current{alertname="InternetDown"} >= 300,"alert_id","/")
+          or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
           or gjallarhorn:current{alertname="InternetDown"} and on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
         labels:
           alert_group: gjallarhorn-house
@@ -347,7 +358,7 @@ spec:
           label_join(max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
           and
           max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
-          or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() gjallarhorn:current{alertname="DnsDown"} >= 180,"alert_id","/")
+          or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
           or gjallarhorn:current{alertname="DnsDown"} and on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
         labels:
           alert_group: gjallarhorn-house
@@ -358,7 +369,7 @@ spec:
           label_join(gjallarhorn:term:websites == 0
           unless on()
           min(max by(layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
-          or on(target) (gjallarhorn:term:websites == 0) and on(target) gjallarhorn:current{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
+          or on(target) (gjallarhorn:term:websites == 0) and on(target) gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
           or gjallarhorn:current{alertname="WebsiteDown"} and on(target) (gjallarhorn:term:websites)
         labels:
           alert_group: gjallarhorn-house
@@ -388,7 +399,7 @@ spec:
           label_join(max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
           unless on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
           unless on(cluster) max by(cluster) (quorum_leader_confirmed unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
-          or on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster) gjallarhorn:current{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
+          or on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster) gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
           or (label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="KubernetesDown"}) and on(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
@@ -399,7 +410,7 @@ spec:
           label_join(label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")
           and on(cluster) quorum_api_server_ready == 1
           unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-          or on(cluster,node) (label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) gjallarhorn:current{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
+          or on(cluster,node) (label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
           or (label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="ApiServerDown"}) and on(cluster,node) (quorum_api_server_ready)
         labels:
           alert_group: gjallarhorn-microk8s
@@ -411,7 +422,7 @@ spec:
           unless on(cluster,node) quorum_kubernetes_node_mismatch
           unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
           unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-          or on(cluster,node) (label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) gjallarhorn:current{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
+          or on(cluster,node) (label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
           or gjallarhorn:current{alertname="NodeNotReady"} and on(cluster,node) (quorum_kubernetes_node_ready)
         labels:
           alert_group: gjallarhorn-microk8s
@@ -439,7 +450,7 @@ spec:
           unless on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
           unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
           unless on(node) (node_conformity_info and on(job,instance) node_conformity_ok{check="hostname_node"} == 0)
-          or on(cluster,node) (max by(cluster,node) (quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster,node) gjallarhorn:current{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
+          or on(cluster,node) (max by(cluster,node) (quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster,node) gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
           or gjallarhorn:current{alertname="NodeListMismatch"} and on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
@@ -521,7 +532,7 @@ spec:
           label_join(max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
           >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * 80)
           or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * 80) - 3) and on(job,instance) gjallarhorn:current{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
+          >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * 80) - 3) and on(job,instance) gjallarhorn:held{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="PiTooHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
         labels:
           alert_group: gjallarhorn-pi
@@ -578,7 +589,7 @@ spec:
           count by(cluster) (gjallarhorn:term:clusters) > 1
           or on(job,instance,cluster) (sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
           and on(job,instance) quorum_members
-          and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) gjallarhorn:current{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
+          and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
           or gjallarhorn:current{alertname="SeparateCluster"} and on(job,instance,cluster) (quorum_members and on(job,instance) quorum_own_member_info
           or quorum_worker_info
           or group by(cluster) (quorum_certificate_info))
@@ -624,7 +635,7 @@ spec:
           and on(cluster) (max by(cluster) (sum by(cluster,instance) (max by(cluster,instance,role) (quorum_members))) >= 2 or quorum_worker_info)
           or on(cluster) (max by(cluster) (quorum_ha) == 0
           and on(cluster) max by(cluster) (quorum_voters) < 3
-          and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) gjallarhorn:current{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
+          and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
           or gjallarhorn:current{alertname="HaNotEnabled"} and on(cluster) (quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
         labels:
           alert_group: gjallarhorn-quorum
@@ -655,7 +666,7 @@ spec:
           label_join(label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
           and on(cluster,node) quorum_member_info{role!="voter"} == 1
           or on(cluster,node) (label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
-          and on(cluster,node) quorum_member_info) and on(cluster,node) gjallarhorn:current{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
+          and on(cluster,node) quorum_member_info) and on(cluster,node) gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
           or gjallarhorn:current{alertname="GhostMember"} and on(cluster,node) (quorum_peer_up and on(cluster,node) quorum_member_info)
         labels:
           alert_group: gjallarhorn-quorum
@@ -676,7 +687,7 @@ spec:
           unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
           unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
           unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-          or on(job,instance,cluster) (last_over_time(gjallarhorn:alert:value{alertname="VoterLagging"}[1d]) and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) gjallarhorn:current{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
+          or on(job,instance,cluster) (gjallarhorn:last{alertname="VoterLagging"} and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
           or (label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterLagging"}) and on(job,instance,cluster) ((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
           unless on(cluster) (count by(cluster) (group by(cluster,instance) (quorum_raft_last_index)) == 1 and count by(cluster) (group by(cluster,instance) (last_over_time(quorum_raft_last_index[1d]))) > 1))
         labels:
@@ -689,7 +700,7 @@ spec:
           and on(cluster)
           max by(cluster) (quorum_leader_confirmed) == 1
           unless on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"} and on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
-          or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) gjallarhorn:current{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
+          or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
           or (label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"}) and on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
         labels:
           alert_group: gjallarhorn-quorum
@@ -709,7 +720,7 @@ spec:
           label_join(up{job=~".*gjallarhorn-exporter.*"} == 0
           and on(job,instance)
           (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1 or on(job,instance) (last_over_time(quorum_voters[1d]) unless on(cluster) quorum_voters))
-          or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) gjallarhorn:current{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
+          or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="ExporterDown",severity="critical"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"})
         labels:
           alert_group: gjallarhorn-watching
@@ -725,7 +736,7 @@ spec:
           or
           absent(up{job=~".*gjallarhorn-exporter.*"})
           or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0
-          unless on(job,instance) ALERTS{alertname="ExporterDown",severity="critical"}) and on(job,instance) gjallarhorn:current{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
+          unless on(job,instance) ALERTS{alertname="ExporterDown",severity="critical"}) and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="ExporterDown",severity="warning"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
         labels:
           alert_group: gjallarhorn-watching
@@ -754,7 +765,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
-          or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:current{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
+          or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
           or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
           and on(job,instance,role,source,item) gjallarhorn_source_up)
         labels:
@@ -764,7 +775,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
-          or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:current{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
+          or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
           or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
           and on(job,instance,role,source,item) gjallarhorn_source_up)
         labels:
@@ -869,8 +880,8 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-          or on(job,instance) (last_over_time(gjallarhorn:alert:value{alertname="RouterDeadLetters"}[1d])
-          and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) gjallarhorn:current{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
+          or on(job,instance) (gjallarhorn:last{alertname="RouterDeadLetters"}
+          and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="RouterDeadLetters"} and on(job,instance) (gjallarhorn_router_dead_letters_total
           and on(job,instance) gjallarhorn_router_dead_letters_total offset 15m)
         labels:
@@ -895,9 +906,9 @@ spec:
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} ^ 0)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
           or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])
@@ -911,27 +922,27 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
           + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
+          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
           or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |-
-          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:lasted)
           unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
           or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
           or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} < time() - 604800) + time(),"alert_state","expired","","")
           or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])
+          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
           or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
           or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
         labels: {}
@@ -940,17 +951,14 @@ spec:
         labels:
           alert_group: gjallarhorn-watching
         record: gjallarhorn:alert:evaluated
-      - expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-        labels: {}
-        record: gjallarhorn:no_data
       - expr: |-
-          label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))
-          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})) ^ 0)
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))
+          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})) ^ 0)
           * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
           "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
           "format",",","alert_state","seen","alertname","severity","format","interval"),
-          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+          "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: HostDiskFull
@@ -958,18 +966,18 @@ spec:
           action: 'Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe
             to shorten: `sudo journalctl --vacuum-size=200M`.'
           condition: node_filesystem_avail_bytes < 2 * 2^30 and 100 * node_filesystem_avail_bytes
-            / node_filesystem_size_bytes < 10{{range printf `gjallarhorn:no_data{alertname="HostDiskFull",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            / node_filesystem_size_bytes < 10
           description: |-
             {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Databases and logs cannot write to a full disk ({{$labels.device}}). MicroK8s stops pods when less than 1 GiB is free.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: full disk alert cleared'
           runbook_url: /runbooks/HostDiskFull
           summary: '{{stripPort $labels.instance}}: only {{printf "%.1f" $value}} GiB left
             on the system disk, programs fail when it is full. Delete files'
-        expr: gjallarhorn:alert:value{alertname="HostDiskFull"} and gjallarhorn:alert:lasted{alertname="HostDiskFull"}
+        expr: gjallarhorn:alert:value{alertname="HostDiskFull"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -981,12 +989,12 @@ spec:
             {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Make sure that there is a good backup of what is on it, then replace it.{{with query (printf `smartctl_device{instance=%q,device=%q}` $labels.instance $labels.device)}}{{with (first .).Labels}} It is a {{.model_name}} with the serial number {{.serial_number}}.{{end}}{{end}}
           condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning
-            > 0{{range printf `gjallarhorn:no_data{alertname="DiskFailing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0
           description: Disks that report this often stop within days or weeks. In a ZFS
             pool, the other disks still have the data.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}}, failing disk alert cleared
@@ -994,7 +1002,7 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="DiskFailing",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}} reports that it is failing. Check its backup, then replace it
-        expr: gjallarhorn:alert:value{alertname="DiskFailing"} and gjallarhorn:alert:lasted{alertname="DiskFailing"}
+        expr: gjallarhorn:alert:value{alertname="DiskFailing"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1005,13 +1013,12 @@ spec:
           action: |-
             {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Copy what you need from it first: `lsblk /dev/{{$labels.device}}` shows its folder. Then look at `dmesg | grep -i -e ext4 -e 'I/O error'`, and replace the disk or SD card.
-          condition: time() - house_filesystem_last_error_timestamp_seconds < 86400{{range
-            printf `gjallarhorn:no_data{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: time() - house_filesystem_last_error_timestamp_seconds < 86400
           description: The file system found damaged data within the last day. Many systems
             then stop all writing, although the disk still looks writable.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DiskErrors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="DiskErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{stripPort $labels.instance}}: disk {{$labels.device}}, errors alert cleared
@@ -1029,18 +1036,18 @@ spec:
           action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD;
             the runbook has those for Intel. A board may have to show it first, in its firmware
             settings.'
-          condition: house_ecc_reported == 0{{range printf `gjallarhorn:no_data{alertname="EccNotReported",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: house_ecc_reported == 0
           description: The memory has ECC, which corrects errors. Without the driver the
             kernel reports none of them, neither those that were corrected nor those that
             were not.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: memory driver alert cleared'
           runbook_url: /runbooks/EccNotReported
           summary: '{{stripPort $labels.instance}}: nobody would notice a failing memory
             module, its driver is missing. Load the EDAC driver'
-        expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted{alertname="EccNotReported"}
+        expr: gjallarhorn:alert:value{alertname="EccNotReported"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1051,18 +1058,18 @@ spec:
           action: 'Look whether the whole house is without power or only a fuse is out.
             If it lasts, shut down servers with disks before the battery is empty: `systemctl
             poweroff`.'
-          condition: house_ups_status{status="OB"} == 1{{range printf `gjallarhorn:no_data{alertname="MainsLost",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: house_ups_status{status="OB"} == 1
           description: The UPS supplies its devices from the battery. When that is empty,
             they stop without a warning.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{or $labels.ups "UPS"}}: power cut alert cleared'
           runbook_url: /runbooks/MainsLost
           summary: |-
             {{or $labels.ups "UPS"}}: power cut
             {{- with query (printf `min(house_ups_battery_runtime_seconds{ups=%q}) / 60` $labels.ups)}}, the battery lasts {{printf "%.0f" (first .).Value}} min{{else}}, running on battery{{end}}. Shut down what can wait
-        expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted{alertname="MainsLost"}
+        expr: gjallarhorn:alert:value{alertname="MainsLost"} and gjallarhorn:alert:lasted
           >= 30
         labels:
           alert_group: ""
@@ -1072,11 +1079,11 @@ spec:
         annotations:
           action: 'Shut down every server that the UPS supplies, those with disks first:
             `systemctl poweroff`.'
-          condition: house_ups_status{status="LB"} == 1{{range printf `gjallarhorn:no_data{alertname="UpsBatteryLow",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: house_ups_status{status="LB"} == 1
           description: There is no mains power, and the battery lasts only for a few minutes.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryLow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{or $labels.ups "UPS"}}: low battery alert cleared'
           runbook_url: /runbooks/UpsBatteryLow
           summary: '{{or $labels.ups "UPS"}}: battery nearly empty, everything on it stops
@@ -1090,16 +1097,16 @@ spec:
         annotations:
           action: 'Order the battery for this model; most can be replaced while the UPS
             runs. Then start a test: `upscmd {{or $labels.ups "UPS"}} test.battery.start`.'
-          condition: house_ups_status{status="RB"} == 1{{range printf `gjallarhorn:no_data{alertname="UpsBatteryOld",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: house_ups_status{status="RB"} == 1
           description: The UPS has tested its battery and asks for a new one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsBatteryOld",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{or $labels.ups "UPS"}}: worn battery alert cleared'
           runbook_url: /runbooks/UpsBatteryOld
           summary: '{{or $labels.ups "UPS"}}: battery is worn out, the next power cut stops
             everything. Order a new one'
-        expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted{alertname="UpsBatteryOld"}
+        expr: gjallarhorn:alert:value{alertname="UpsBatteryOld"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1109,17 +1116,17 @@ spec:
         annotations:
           action: 'See the reason: `curl localhost:19134/explain/house` on {{stripPort $labels.instance}}.
             Most often unplugging the USB cable and plugging it in again helps.'
-          condition: house_ups_up == 0{{range printf `gjallarhorn:no_data{alertname="UpsSilent",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: house_ups_up == 0
           description: Its server (NUT) does not answer or has no current data. It is unknown
             whether there is mains power.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpsSilent",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.ups}}: silent UPS alert cleared'
           runbook_url: /runbooks/UpsSilent
           summary: '{{$labels.ups}}: UPS cannot be read, a power cut would go unnoticed.
             Check its USB cable'
-        expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted{alertname="UpsSilent"}
+        expr: gjallarhorn:alert:value{alertname="UpsSilent"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1129,15 +1136,15 @@ spec:
         annotations:
           action: Look at the gateway's lights, then unplug it for ten seconds. If it runs,
             check the cable between it and the switch.
-          condition: max(house_probe_success{layer="gateway"}) == 0{{range printf `gjallarhorn:no_data{alertname="GatewayDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max(house_probe_success{layer="gateway"}) == 0
           description: Neither the gateway nor anything outside of the house answers.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GatewayDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: 'home: gateway alert cleared'
           runbook_url: /runbooks/GatewayDown
           summary: 'home: the gateway does not answer, nothing gets in or out. Restart it'
-        expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted{alertname="GatewayDown"}
+        expr: gjallarhorn:alert:value{alertname="GatewayDown"} and gjallarhorn:alert:lasted
           >= 180
         labels:
           alert_group: ""
@@ -1147,17 +1154,17 @@ spec:
         annotations:
           action: Look at the lights of the modem and restart it. If that does not help,
             ask the provider about an outage.
-          condition: max(house_probe_success{layer="internet"}) == 0{{range printf `gjallarhorn:no_data{alertname="InternetDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max(house_probe_success{layer="internet"}) == 0
           description: Backups to other places, certificates and updates have to wait, and
             so do these messages.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="InternetDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: 'home: internet alert cleared'
           runbook_url: /runbooks/InternetDown
           summary: 'home: no internet, nothing outside of the house answers. Check the modem,
             then call the provider'
-        expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted{alertname="InternetDown"}
+        expr: gjallarhorn:alert:value{alertname="InternetDown"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1167,17 +1174,17 @@ spec:
         annotations:
           action: 'Restart the DNS server of the house. Until it works, a device can use
             another one: 9.9.9.9.'
-          condition: max(house_probe_success{layer="dns"}) == 0{{range printf `gjallarhorn:no_data{alertname="DnsDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max(house_probe_success{layer="dns"}) == 0
           description: 'For most programs this is the same as no internet: websites do not
             open, and images are not pulled.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="DnsDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: 'home: DNS alert cleared'
           runbook_url: /runbooks/DnsDown
           summary: 'home: names are not resolved, the internet itself works. Restart the
             DNS server (gateway, Pi-hole)'
-        expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted{alertname="DnsDown"}
+        expr: gjallarhorn:alert:value{alertname="DnsDown"} and gjallarhorn:alert:lasted
           >= 180
         labels:
           alert_group: ""
@@ -1187,16 +1194,16 @@ spec:
         annotations:
           action: 'See how it fails: `curl -vk https://{{$labels.target}}`. An error 502
             or 503 comes from the ingress: its pod does not run.'
-          condition: house_probe_success{layer="web"} == 0{{range printf `gjallarhorn:no_data{alertname="WebsiteDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: house_probe_success{layer="web"} == 0
           description: It does not answer, or answers with an error.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: website alert cleared'
           runbook_url: /runbooks/WebsiteDown
           summary: '{{$labels.target}}: website does not work, internet and DNS do. Check
             its pod and the ingress'
-        expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted{alertname="WebsiteDown"}
+        expr: gjallarhorn:alert:value{alertname="WebsiteDown"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1206,18 +1213,17 @@ spec:
         annotations:
           action: 'See why it was not renewed: `kubectl describe certificate -A` with cert-manager,
             `certbot renew` without.'
-          condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400{{range
-            printf `gjallarhorn:no_data{alertname="WebsiteCertExpiring",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: house_certificate_expiry_timestamp_seconds - time() < 7 * 86400
           description: Certificates are renewed weeks before their end. This one was not.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="WebsiteCertExpiring",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: certificate alert cleared'
           runbook_url: /runbooks/WebsiteCertExpiring
           summary: |-
             {{$labels.target}}: certificate
             {{- if le $value 0.0}} has expired, browsers refuse the website{{else if lt $value 2.0}} ends in less than 2 days, then browsers refuse it{{else}} ends in {{printf "%.0f" $value}} days, then browsers refuse it{{end}}. Renew it
-        expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted{alertname="WebsiteCertExpiring"}
+        expr: gjallarhorn:alert:value{alertname="WebsiteCertExpiring"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1228,18 +1234,18 @@ spec:
           action: |-
             {{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}On each node of the control plane: `sudo microk8s refresh-certs -e server.crt`{{else -}}
             On a node of the control plane: `journalctl -u snap.microk8s.daemon-kubelite -n 50`{{end}}. Do not run `microk8s leave`, `remove-node` or `reset`.
-          condition: max(quorum_api_server_ready) == 0{{range printf `gjallarhorn:no_data{alertname="KubernetesDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max(quorum_api_server_ready) == 0
           description: No API server is ready. Running pods keep running, but nothing can
             be started, moved or changed.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="KubernetesDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: Kubernetes down alert cleared'
           runbook_url: /runbooks/KubernetesDown
           summary: |-
             {{$faults:=query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
             {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted{alertname="KubernetesDown"}
+        expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1250,18 +1256,18 @@ spec:
           action: |-
             On {{$labels.node}}: {{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}`sudo microk8s refresh-certs -e server.crt`{{else -}}
             `journalctl -u snap.microk8s.daemon-kubelite -n 50`. If an upgrade broke it: `sudo snap revert microk8s`{{end}}.
-          condition: max by (node) (quorum_api_server_ready) == 0{{range printf `gjallarhorn:no_data{alertname="ApiServerDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max by (node) (quorum_api_server_ready) == 0
           description: The API server on this node is not ready, although the host is up.
             Another node still has one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ApiServerDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
           runbook_url: /runbooks/ApiServerDown
           summary: |-
             {{$labels.cluster}}: Kubernetes {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run
             {{- else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
-        expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted{alertname="ApiServerDown"}
+        expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1272,17 +1278,17 @@ spec:
           action: 'See why: `microk8s kubectl describe node {{toLower $labels.node}}`. On
             {{$labels.node}}: `journalctl -u snap.microk8s.daemon-kubelite -u snap.microk8s.daemon-containerd
             -n 50`.'
-          condition: quorum_kubernetes_node_ready == 0{{range printf `gjallarhorn:no_data{alertname="NodeNotReady",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: quorum_kubernetes_node_ready == 0
           description: Kubernetes starts its pods on other nodes, except those with a volume
             on this one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeNotReady",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{$labels.node}}, Node not ready alert cleared'
           runbook_url: /runbooks/NodeNotReady
           summary: '{{$labels.cluster}}: Node {{$labels.node}} is not ready, its pods do
             not run. Check kubelite and containerd there'
-        expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted{alertname="NodeNotReady"}
+        expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted
           >= 720
         labels:
           alert_group: ""
@@ -1293,19 +1299,18 @@ spec:
           action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
             Before each node: `curl --fail-with-body --retry 180 --retry-delay 5 --retry-all-errors
             -G localhost:19137/v1/safe-to-stop -d node=NODE`.'
-          condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version){{range
-            printf `gjallarhorn:no_data{alertname="UpgradeUnfinished",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: max(quorum_kubernetes_minor_version) > min(quorum_kubernetes_minor_version)
           description: The nodes have had different minor versions of Kubernetes for a day.
             What a manifest may contain depends on the node that is asked.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="UpgradeUnfinished",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: unfinished upgrade alert cleared'
           runbook_url: /runbooks/UpgradeUnfinished
           summary: |-
             {{$labels.cluster}}: upgrade is unfinished
             {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
-        expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"} and gjallarhorn:alert:lasted{alertname="UpgradeUnfinished"}
+        expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"} and gjallarhorn:alert:lasted
           >= 86400
         labels:
           alert_group: ""
@@ -1315,19 +1320,18 @@ spec:
         annotations:
           action: 'See the versions and the order: `curl localhost:19137/explain/quorum`.
             Upgrade by one minor version at a time.'
-          condition: min by (cluster) (quorum_kubernetes_version_supported) == 0{{range
-            printf `gjallarhorn:no_data{alertname="VersionSkewUnsupported",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: min by (cluster) (quorum_kubernetes_version_supported) == 0
           description: API servers may differ by one minor version. A worker may be up to
             three older than they are, and never newer.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VersionSkewUnsupported",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: version skew alert cleared'
           runbook_url: /runbooks/VersionSkewUnsupported
           summary: |-
             {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" -}}
             1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
-        expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted{alertname="VersionSkewUnsupported"}
+        expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1338,19 +1342,19 @@ spec:
           action: |-
             {{if query (printf `quorum_kubernetes_node_mismatch{cluster=%q,node=%q,reason="left_over"}` $labels.cluster $labels.node) -}}
             Check that no volume is bound to it, as the runbook says. Then: `microk8s kubectl delete node {{$labels.node}}`.{{else}}Compare the two lists: `curl localhost:19137/explain/quorum`.{{end}}
-          condition: quorum_kubernetes_node_mismatch == 1{{range printf `gjallarhorn:no_data{alertname="NodeListMismatch",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: quorum_kubernetes_node_mismatch == 1
           description: '`kubectl get nodes` and the members of the datastore differ, so
             the cluster has fewer nodes than one of them shows.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeListMismatch",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           nodes: '{{$labels.node}}'
           over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
           runbook_url: /runbooks/NodeListMismatch
           summary: |-
             {{$why:=""}}{{range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
             {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted{alertname="NodeListMismatch"}
+        expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -1361,20 +1365,19 @@ spec:
           action: |-
             {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "label" -}}
             Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
-          condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0{{range printf
-            `gjallarhorn:no_data{alertname="NodeRoleLabelWrong",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
           description: A label does not change what a node does. Whoever trusts it misjudges
             HA, or restarts a voter as if it were a worker.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeRoleLabelWrong",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           nodes: '{{$labels.node}}'
           over: '{{$labels.cluster}}: {{$labels.node}}, role label alert cleared'
           runbook_url: /runbooks/NodeRoleLabelWrong
           summary: |-
             {{$labels.cluster}}: {{$labels.node}} {{if query (printf `quorum_kubernetes_wrong_label{cluster=%q,node=%q,duty="worker"}` $labels.cluster $labels.node) -}}
             is labelled as control plane, but is a worker{{else}}is labelled as a worker, but runs the control plane{{end}}. Remove the label
-        expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"} and gjallarhorn:alert:lasted{alertname="NodeRoleLabelWrong"}
+        expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"} and gjallarhorn:alert:lasted
           >= 1800
         labels:
           alert_group: ""
@@ -1384,19 +1387,19 @@ spec:
         annotations:
           action: 'Turn it off: `swapoff -a`. Then remove what turns it on, or it is back
             after the next reboot: the runbook has the commands.'
-          condition: node_conformity_ok{check="swap_off"} == 0{{range printf `gjallarhorn:no_data{alertname="NodeSwapOn",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: node_conformity_ok{check="swap_off"} == 0
           description: 'Kubernetes does not account for swapped memory: instead of one pod
             being killed, the whole node gets slow. MicroK8s does not refuse to run with
             swap.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeSwapOn",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: swap alert cleared'
           runbook_url: /runbooks/NodeSwapOn
           summary: |-
             {{$known:=query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
             {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
-        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"} and gjallarhorn:alert:lasted{alertname="NodeSwapOn"}
+        expr: gjallarhorn:alert:value{alertname="NodeSwapOn"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1408,18 +1411,18 @@ spec:
             NAME`. The name in the cluster changes only when the node leaves and joins again
             (runbook).'
           condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
-            == 0{{range printf `gjallarhorn:no_data{alertname="NodeHostnameMismatch",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 0
           description: Kubernetes knows a node by its name. With two names it registers
             twice, or loses its volumes and certificates.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: hostname alert cleared'
           runbook_url: /runbooks/NodeHostnameMismatch
           summary: |-
             {{stripPort $labels.instance}}:{{with query (printf `node_conformity_info{instance=%q}` $labels.instance)}}{{with (first .).Labels}}{{if query (printf `node_conformity_ok{instance=%q,check="hostname_node"} == 0` $labels.instance)}} node is called "{{.node}}" in the cluster and "{{.hostname}}" on the host. Rename the host{{else if query (printf `node_conformity_ok{instance=%q,check="hostname_file"} == 0` $labels.instance)}} hostname "{{.hostname}}" becomes "{{.etc_hostname}}" after a reboot. Fix /etc/hostname{{else}} hostname "{{.hostname}}" is not a valid Kubernetes node name. Rename the host{{end -}}
             {{end}}{{else}} hostname and node name differ. Run curl localhost:19134/explain/node{{end}}
-        expr: gjallarhorn:alert:value{alertname="NodeHostnameMismatch"} and gjallarhorn:alert:lasted{alertname="NodeHostnameMismatch"}
+        expr: gjallarhorn:alert:value{alertname="NodeHostnameMismatch"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1429,17 +1432,17 @@ spec:
         annotations:
           action: Add `cgroup_enable=memory cgroup_memory=1` to the end of the only line
             in `/boot/firmware/cmdline.txt`, then reboot.
-          condition: node_conformity_ok{check="cgroup_memory"} == 0{{range printf `gjallarhorn:no_data{alertname="NodeMemoryCgroupOff",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: node_conformity_ok{check="cgroup_memory"} == 0
           description: Without it the kubelet may not start, and one pod can use all the
             memory of the node.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeMemoryCgroupOff",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: memory cgroup alert cleared'
           runbook_url: /runbooks/NodeMemoryCgroupOff
           summary: '{{stripPort $labels.instance}}: memory cgroup is off, Kubernetes cannot
             limit memory. Add cgroup_enable=memory'
-        expr: gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"} and gjallarhorn:alert:lasted{alertname="NodeMemoryCgroupOff"}
+        expr: gjallarhorn:alert:value{alertname="NodeMemoryCgroupOff"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1450,12 +1453,12 @@ spec:
           action: 'Use a short, thick cable and the official power supply for this board.
             If it must keep running until then, unplug USB disks: they draw the most power.'
           condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m])
-            > 0 or rpi_throttle_active{condition="under_voltage"} == 1{{range printf `gjallarhorn:no_data{alertname="PiUnderVoltage",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0 or rpi_throttle_active{condition="under_voltage"} == 1
           description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
             to cope; a deeper drop corrupts the SD card or resets the board.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiUnderVoltage",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: power supply alert cleared'
           runbook_url: /runbooks/PiUnderVoltage
           summary: |-
@@ -1470,19 +1473,18 @@ spec:
         annotations:
           action: 'Find the cause: `curl localhost:19134/explain/pi`. If the board is hot,
             check fan, dust and airflow. If not, check the power supply.'
-          condition: rpi_throttle_active{condition!="under_voltage"} == 1{{range printf
-            `gjallarhorn:no_data{alertname="PiThrottled",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: rpi_throttle_active{condition!="under_voltage"} == 1
           description: The firmware runs the CPU slower than Linux asks for. Everything
             on this board is slow, and tools such as `top` still show full speed.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiThrottled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: CPU throttling alert cleared'
           runbook_url: /runbooks/PiThrottled
           summary: |-
             {{$hot:=query (printf `max(rpi_temperature_celsius{instance=%q,sensor=~"soc|soc_kernel"})` $labels.instance) -}}
             {{stripPort $labels.instance}}: CPU{{with query (printf `min(min_over_time((rpi_clock_measured_hertz{instance=%q,clock="arm"} and on (job, instance) rpi_throttle_active == 1)[5m:5s]) or rpi_clock_measured_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance $labels.instance)}} at {{printf "%.1f" (first .).Value}}{{range query (printf `max(rpi_clock_max_hertz{instance=%q,clock="arm"}) / 1e9` $labels.instance)}} of {{printf "%.1f" .Value}}{{end}} GHz{{else}} throttled{{end}}{{with $hot}}, {{printf "%.0f" (first .).Value}} °C{{end}}. {{if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance)}}Fan is not spinning{{else if and $hot (lt (first $hot).Value 70.0) (query (printf `max_over_time(rpi_throttle_active{instance=%q,condition!="soft_temperature_limit"}[10m]) == 1` $labels.instance))}}Check its power supply{{else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)}}Clean the fan and vents{{else if $hot}}Add a fan or improve airflow{{else}}Check its cooling and power supply{{end}}
-        expr: gjallarhorn:alert:value{alertname="PiThrottled"} and gjallarhorn:alert:lasted{alertname="PiThrottled"}
+        expr: gjallarhorn:alert:value{alertname="PiThrottled"} and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -1493,18 +1495,18 @@ spec:
           action: 'Open the case or point a fan at the board. Then see what uses the CPU:
             `top`.'
           condition: rpi_temperature_celsius >= ignoring (limit) rpi_temperature_limit_celsius{limit="throttle_hard"}
-            - 1{{range printf `gjallarhorn:no_data{alertname="PiTooHot",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+            - 1
           description: The CPU is at its temperature limit and runs as slowly as it can.
             At 110 °C the board switches itself off.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PiTooHot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: CPU temperature alert cleared'
           runbook_url: /runbooks/PiTooHot
           summary: |-
             {{stripPort $labels.instance}}: CPU at {{printf "%.0f" $value}} °C, throttled to protect itself. {{if query (printf `rpi_fan_stalled{instance=%q} == 1` $labels.instance)}}Fan is not spinning
             {{- else if query (printf `rpi_fan_duty_ratio{instance=%q} > 0` $labels.instance)}}Clean the fan and vents{{else}}Add a fan or improve airflow{{end}}
-        expr: gjallarhorn:alert:value{alertname="PiTooHot"} and gjallarhorn:alert:lasted{alertname="PiTooHot"}
+        expr: gjallarhorn:alert:value{alertname="PiTooHot"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1529,20 +1531,18 @@ spec:
           action: 'Check the disk: `df -h`. The reason is in the log: `kubectl -n $(kubectl
             get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'') logs -l app.kubernetes.io/name=prometheus
             --tail 100`.'
-          condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0{{range printf
-            `gjallarhorn:no_data{alertname="PrometheusNotStoring",severity="warning",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
           description: Alerts still fire. When its disk is full, Prometheus stores nothing
             more, and no alert can fire.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="PrometheusNotStoring",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: Prometheus storage alert cleared'
           runbook_url: /runbooks/PrometheusNotStoring
           summary: '{{stripPort $labels.instance}}: Prometheus cannot compact its data,
             it stops storing next. Check its disk with df -h'
         expr: gjallarhorn:alert:value{alertname="PrometheusNotStoring",severity="warning"}
-          and gjallarhorn:alert:lasted{alertname="PrometheusNotStoring",severity="warning"}
-          >= 900
+          and gjallarhorn:alert:lasted >= 900
         labels:
           alert_group: ""
           alert_id: ""
@@ -1553,19 +1553,18 @@ spec:
             logs -l app.kubernetes.io/name=alertmanager --tail 50`. If it is the router,
             compare the token on both sides: `kubectl -n gjallarhorn exec gjallarhorn-router-0
             -- /gjallarhorn-router check --allow-unauthenticated`.'
-          condition: increase(alertmanager_notifications_failed_total[10m]) > 0{{range printf
-            `gjallarhorn:no_data{alertname="AlertmanagerNotSending",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: increase(alertmanager_notifications_failed_total[10m]) > 0
           description: Alertmanager has failed to deliver by {{$labels.integration}} for
             15 min. It keeps trying.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AlertmanagerNotSending",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: Alertmanager {{$labels.integration}}, failed
             messages alert cleared'
           runbook_url: /runbooks/AlertmanagerNotSending
           summary: '{{stripPort $labels.instance}}: Alertmanager cannot send by {{$labels.integration}},
             alerts may not reach you. Read its log'
-        expr: gjallarhorn:alert:value{alertname="AlertmanagerNotSending"} and gjallarhorn:alert:lasted{alertname="AlertmanagerNotSending"}
+        expr: gjallarhorn:alert:value{alertname="AlertmanagerNotSending"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1577,19 +1576,19 @@ spec:
             {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}Let the node join, if it should be a member.{{else -}}
             To let a node join: `microk8s add-node` on a member, and the printed command on the node.{{end}} To keep a cluster apart, set `quorum: {cluster: NAME}` in the exporter's configuration on its nodes.
           condition: count by (cluster) (group by (cluster, fingerprint) (quorum_certificate_info))
-            > 1{{range printf `gjallarhorn:no_data{alertname="SeparateCluster",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 1
           description: Exporters report different clusters under one name. Most often a
             new node has not joined yet, or an old one has left.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeparateCluster",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}}, {{end}}separate
             cluster alert cleared'
           runbook_url: /runbooks/SeparateCluster
           summary: |-
             {{$labels.cluster}}: {{with $labels.instance}}{{stripPort .}} is a cluster of its own. Let it join, or give its cluster another name
             {{- else}}{{$value}} clusters have this name, one hides the faults of another. Give each its own{{end}}
-        expr: gjallarhorn:alert:value{alertname="SeparateCluster"} and gjallarhorn:alert:lasted{alertname="SeparateCluster"}
+        expr: gjallarhorn:alert:value{alertname="SeparateCluster"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1600,19 +1599,18 @@ spec:
           action: |-
             {{with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
             A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
-          condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0{{range
-            printf `gjallarhorn:no_data{alertname="QuorumLost",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
           description: Too few voters agree, or none of them is leader. Running pods keep
             running, but nothing can be started, moved or changed.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumLost",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: lost quorum alert cleared'
           runbook_url: /runbooks/QuorumLost
           summary: |-
             {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             {{$causes:=query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted{alertname="QuorumLost"}
+        expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1623,18 +1621,18 @@ spec:
           action: |-
             {{if eq $labels.alarm "NOSPACE"}}Run `etcdctl compact` and `etcdctl defrag` as the runbook says
             {{- else}}Stop and replace the member as the runbook says{{end}}, then `etcdctl alarm disarm`.
-          condition: max by (cluster, alarm) (quorum_alarm) == 1{{range printf `gjallarhorn:no_data{alertname="EtcdAlarm",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max by (cluster, alarm) (quorum_alarm) == 1
           description: etcd has raised the alarm {{$labels.alarm}}. Running pods keep running,
             but nothing can be started, moved or changed.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EtcdAlarm",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
           runbook_url: /runbooks/EtcdAlarm
           summary: |-
             {{$nodes:=query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
             {{$labels.cluster}}: etcd accepts no writes, {{if eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
-        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted{alertname="EtcdAlarm"}
+        expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1646,13 +1644,13 @@ spec:
             {{with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
             A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
           condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
-            max by (cluster) (quorum_voters) >= 3{{range printf `gjallarhorn:no_data{alertname="QuorumNoTolerance",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            max by (cluster) (quorum_voters) >= 3
           description: 'Just enough voters are left for a quorum.{{if not (query (printf
             `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} `microk8s
             status` still says "high-availability: yes".{{end}}'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="QuorumNoTolerance",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
             (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
@@ -1662,7 +1660,7 @@ spec:
           summary: |-
             {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
             {{$full:=query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster) | sortByLabel "instance"}}{{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
-        expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted{alertname="QuorumNoTolerance"}
+        expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1674,18 +1672,18 @@ spec:
             `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}etcd needs
             three voters.{{else}}With three nodes and the `ha-cluster` addon, HA turns on
             by itself.{{end}}'
-          condition: max(quorum_ha) == 0 and max(quorum_voters) < 3{{range printf `gjallarhorn:no_data{alertname="HaNotEnabled",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max(quorum_ha) == 0 and max(quorum_voters) < 3
           description: The cluster's datastore has fewer than three voters, so the cluster
             stops when one of them fails.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaNotEnabled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: HA off alert cleared'
           runbook_url: /runbooks/HaNotEnabled
           summary: |-
             {{$why:=query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster) | sortByLabel "reason" -}}
             {{$members:=query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster) | first | value}} of {{$nodes | first | value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted{alertname="HaNotEnabled"}
+        expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -1696,12 +1694,12 @@ spec:
           action: Trust `curl localhost:19137/explain/quorum`, not `microk8s status`. Start
             the node that is down.
           condition: max by (cluster) (quorum_ha_reported) == 1 and on (cluster) max by
-            (cluster) (quorum_ha) == 0{{range printf `gjallarhorn:no_data{alertname="HaStatusLies",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            (cluster) (quorum_ha) == 0
           description: '`microk8s status` says "high-availability: yes" as long as three
             members have the voter role, even if they are down.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HaStatusLies",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
             (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
@@ -1711,7 +1709,7 @@ spec:
           summary: |-
             {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
             {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q} == 1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
-        expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted{alertname="HaStatusLies"}
+        expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1723,13 +1721,13 @@ spec:
             $labels.cluster)}}start etcd{{else}}`microk8s start`{{end}}, or switch it on.
             Do not restart any other node until it is back.'
           condition: max by (cluster) (quorum_voters_online) < on (cluster) max by (cluster)
-            (quorum_voters){{range printf `gjallarhorn:no_data{alertname="VoterDown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            (quorum_voters)
           description: |-
             A voter of the cluster's datastore is not responding.
             {{- if not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster))}} If there is a standby, it takes over within half a minute.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
             (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
@@ -1739,7 +1737,7 @@ spec:
           summary: |-
             {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
             {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1, sum by (reason) (increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m])) > 0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
-        expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted{alertname="VoterDown"}
+        expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1753,18 +1751,18 @@ spec:
             query (printf `quorum_member_info{cluster=%q,node=%q,address!=""}` $labels.cluster
             $labels.node)}}{{stripPort (first .).Labels.address}}{{else}}{{$labels.node}}{{end}}
             --force`{{end}}.'
-          condition: max by (node) (quorum_peer_up) == 0{{range printf `gjallarhorn:no_data{alertname="GhostMember",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max by (node) (quorum_peer_up) == 0
           description: A member without a vote is not responding. It cannot take the place
             of a voter that fails.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="GhostMember",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: member {{$labels.node}}, not responding alert cleared'
           runbook_url: /runbooks/GhostMember
           summary: |-
             {{$labels.cluster}}: member {{$labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster $labels.node) -}}
             is down, it {{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}. See the runbook{{else}}has not responded for 12 min. Start it, or remove it if it no longer exists{{end}}
-        expr: gjallarhorn:alert:value{alertname="GhostMember"} and gjallarhorn:alert:lasted{alertname="GhostMember"}
+        expr: gjallarhorn:alert:value{alertname="GhostMember"} and gjallarhorn:alert:lasted
           >= 720
         labels:
           alert_group: ""
@@ -1776,19 +1774,19 @@ spec:
             {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
             On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
           condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
-            - time()) / 86400) < 30{{range printf `gjallarhorn:no_data{alertname="CertExpiring",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            - time()) / 86400) < 30
           description: |-
             {{if eq $labels.file "cluster.crt"}}All members have this certificate, so they all reject each other from the same minute on.
             {{- else if eq $labels.file "front-proxy-client.crt"}}Without it, `kubectl top` and other extensions of the API fail.{{else}}Without it, parts of Kubernetes reject each other.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="CertExpiring",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: {{$labels.file}}, certificate expiry alert cleared'
           runbook_url: /runbooks/CertExpiring
           summary: |-
             {{$nodes:=query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) -}}
             {{$labels.cluster}}: {{$labels.file}}{{with $nodes}}{{if eq (len .) 1}} on {{stripPort (first .).Labels.instance}}{{else}} on {{len .}} nodes{{end}}{{end}} {{if lt $value 0.0}}has expired{{else}}expires in {{$value}} days{{end}}. Renew it
-        expr: gjallarhorn:alert:value{alertname="CertExpiring"} and gjallarhorn:alert:lasted{alertname="CertExpiring"}
+        expr: gjallarhorn:alert:value{alertname="CertExpiring"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -1800,18 +1798,18 @@ spec:
             On {{stripPort $labels.instance}}: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}read etcd's log, and check its disk and port 2380.{{else -}}
             `df -h /var/snap`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 50`.{{end}} Do not stop any other node.
           condition: quorum_store_writable == 0 or scalar(max(quorum_raft_last_index)) -
-            quorum_raft_last_index > 1024{{range printf `gjallarhorn:no_data{alertname="VoterLagging",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            quorum_raft_last_index > 1024
           description: This voter answers on the network but does not store anything. It
             is no help when another voter fails.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="VoterLagging",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: voter {{stripPort $labels.instance}}, disk alert cleared'
           runbook_url: /runbooks/VoterLagging
           summary: |-
             {{$labels.cluster}}: voter {{stripPort $labels.instance}}{{if lt $value 0.0}} cannot write{{range query (printf `quorum_store_free_bytes{cluster=%q,instance=%q}` $labels.cluster $labels.instance)}} ({{humanize1024 .Value}}B free){{end -}}
             , it counts as down. Free up disk space there{{else}} is {{$value}} log entries behind, it counts as down. Check its disk{{end}}
-        expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted{alertname="VoterLagging"}
+        expr: gjallarhorn:alert:value{alertname="VoterLagging"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -1822,8 +1820,7 @@ spec:
           action: |-
             {{with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
-          condition: max(delta(quorum_raft_last_index[1m])) == 0{{range printf `gjallarhorn:no_data{alertname="StoreFrozen",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: max(delta(quorum_raft_last_index[1m])) == 0
           description: 'The cluster has a leader, but nothing has been stored for two minutes:
             too many voters cannot write{{if and (or (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}`
             $labels.cluster)) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q}
@@ -1834,13 +1831,14 @@ spec:
             unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}`
             $labels.cluster $labels.cluster)))}}, or Kubernetes does not run{{end}}.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="StoreFrozen",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.cluster}}: frozen datastore alert cleared'
           runbook_url: /runbooks/StoreFrozen
           summary: |-
             {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
             {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted{alertname="StoreFrozen"}
+        expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -1851,13 +1849,13 @@ spec:
           action: '{{if $labels.instance}}Check whether the host is up: `ping {{stripPort
             $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open
             the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}'
-          condition: up{job=~".*gjallarhorn-exporter.*"} == 0{{range printf `gjallarhorn:no_data{alertname="ExporterDown",severity="critical",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: up{job=~".*gjallarhorn-exporter.*"} == 0
           description: '{{if $labels.instance}}Prometheus has had no answer for 10 min.
             The host is down or cut off, or its exporter has stopped.{{else}}No alert about
             pools, boards or the cluster can fire.{{end}}'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert cleared{{else -}}
             prometheus: missing exporter job alert cleared{{end}}
@@ -1866,7 +1864,7 @@ spec:
             {{if $labels.instance -}}
             {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
         expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="critical"} and
-          gjallarhorn:alert:lasted{alertname="ExporterDown",severity="critical"} >= 600
+          gjallarhorn:alert:lasted >= 600
         labels:
           alert_group: ""
           alert_id: ""
@@ -1876,14 +1874,13 @@ spec:
           action: '{{if $labels.instance}}Check whether the host is up: `ping {{stripPort
             $labels.instance}}`. If it is, run `kubectl -n gjallarhorn get pods -o wide`.{{else}}Open
             the targets page of Prometheus. The name of the job must contain `gjallarhorn-exporter`.{{end}}'
-          condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"}){{range
-            printf `gjallarhorn:no_data{alertname="ExporterDown",severity="warning",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: up{job=~".*gjallarhorn-exporter.*"} == 0 or absent(up{job=~".*gjallarhorn-exporter.*"})
           description: '{{if $labels.instance}}Prometheus has had no answer for 10 min.
             The host is down or cut off, or its exporter has stopped.{{else}}No alert about
             pools, boards or the cluster can fire.{{end}}'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ExporterDown",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{if $labels.instance}}{{stripPort $labels.instance}}: exporter down alert cleared{{else -}}
             prometheus: missing exporter job alert cleared{{end}}
@@ -1891,7 +1888,7 @@ spec:
           summary: |-
             {{if $labels.instance -}}
             {{stripPort $labels.instance}}: exporter is not responding, this host is not monitored. Check power and network{{else}}prometheus: no gjallarhorn-exporter is scraped, nothing is monitored. Check the PodMonitor{{end}}
-        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"} and gjallarhorn:alert:lasted{alertname="ExporterDown",severity="warning"}
+        expr: gjallarhorn:alert:value{alertname="ExporterDown",severity="warning"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1902,17 +1899,17 @@ spec:
           action: 'Load the module: `modprobe zfs`. If it is not found, the kernel was updated
             without it: `dkms autoinstall`.'
           condition: gjallarhorn_role_expected{role="zfs"} == 1 and on (job, instance, role)
-            gjallarhorn_role_active == 0{{range printf `gjallarhorn:no_data{alertname="RoleMissing",severity="critical",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            gjallarhorn_role_active == 0
           description: This host had ZFS before, and now its kernel module is not loaded.
             No pool on it can be used or monitored.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: missing ZFS alert cleared'
           runbook_url: /runbooks/RoleMissing
           summary: '{{stripPort $labels.instance}}: ZFS is not loaded any more, all its
             pools are unavailable. Run modprobe zfs'
-        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted{alertname="RoleMissing",severity="critical"}
+        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="critical"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1925,17 +1922,17 @@ spec:
             spec.nodeName={{ $labels.instance }}) -- /gjallarhorn-exporter discover --root
             /host`.'
           condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance,
-            role) gjallarhorn_role_active == 0{{range printf `gjallarhorn:no_data{alertname="RoleMissing",severity="warning",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            role) gjallarhorn_role_active == 0
           description: The exporter monitored this on the host before and does not find
             it now. It was removed, or a container does not see the host's files.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: missing {{$labels.role}} role alert cleared'
           runbook_url: /runbooks/RoleMissing
           summary: '{{stripPort $labels.instance}}: nothing found for the {{$labels.role}}
             role any more. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted{alertname="RoleMissing",severity="warning"}
+        expr: gjallarhorn:alert:value{alertname="RoleMissing",severity="warning"} and gjallarhorn:alert:lasted
           >= 600
         labels:
           alert_group: ""
@@ -1946,18 +1943,18 @@ spec:
           action: Run `dmesg -T | tail -50` and look for a disk that is named again and
             again. Do not run `zpool` or `zfs` yet, they would hang too.
           condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role="zfs"})
-            > 60{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="critical",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 60
           description: A call from the exporter to ZFS does not return ({{$labels.source}}).
             Most often a disk or controller neither answers nor reports an error.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: ZFS hang alert cleared'
           runbook_url: /runbooks/SourceBlocked
           summary: '{{stripPort $labels.instance}}: ZFS has not responded for {{humanizeDuration
             $value}}, a disk may be dead. Check dmesg -T'
         expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="critical"} and
-          gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="critical"} >= 60
+          gjallarhorn:alert:lasted >= 60
         labels:
           alert_group: ""
           alert_id: ""
@@ -1966,12 +1963,12 @@ spec:
         annotations:
           action: Run `dmesg -T | tail -50` and look for errors of the disk or the firmware.
           condition: max by (job, instance, role, source) (gjallarhorn_source_blocked_seconds{role!="zfs"})
-            > 60{{range printf `gjallarhorn:no_data{alertname="SourceBlocked",severity="warning",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 60
           description: A call from the exporter to the kernel does not return. Its metrics
             are dropped after a few minutes, and alerts that need them cannot fire.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceBlocked",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, hanging
             read alert cleared'
           runbook_url: /runbooks/SourceBlocked
@@ -1979,7 +1976,7 @@ spec:
             has hung for {{humanizeDuration $value}}, its alerts may not fire. Check dmesg
             -T'
         expr: gjallarhorn:alert:value{alertname="SourceBlocked",severity="warning"} and
-          gjallarhorn:alert:lasted{alertname="SourceBlocked",severity="warning"} >= 60
+          gjallarhorn:alert:lasted >= 60
         labels:
           alert_group: ""
           alert_id: ""
@@ -1989,19 +1986,19 @@ spec:
           action: 'See the reason: `{{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{
             else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}`.'
           condition: time() - gjallarhorn_source_last_success_timestamp_seconds > 300 or
-            gjallarhorn_source_up == 0{{range printf `gjallarhorn:no_data{alertname="SourceStale",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            gjallarhorn_source_up == 0
           description: The exporter cannot read {{$labels.source}}. Old metrics are dropped,
             and alerts that need them cannot fire.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceStale",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, missing
             data alert cleared'
           runbook_url: /runbooks/SourceStale
           summary: |-
             {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state" | first}}{{.Labels.state}}{{end}}){{end -}}
             . Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}
-        expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted{alertname="SourceStale"}
+        expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2013,18 +2010,18 @@ spec:
             If there is none: `kubectl -n gjallarhorn delete pod -l app.kubernetes.io/component=exporter
             --field-selector spec.nodeName={{ $labels.instance }}`.'
           condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
-            == 1{{range printf `gjallarhorn:no_data{alertname="SourceLost",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1
           description: 'The child process that makes the kernel calls is gone. The exporter
             does not start a new one by itself: after a kernel crash it would hang.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, dead
             helper alert cleared'
           runbook_url: /runbooks/SourceLost
           summary: '{{stripPort $labels.instance}}: helper process for {{$labels.role}}
             {{$labels.source}} died. Check dmesg -T, then restart the exporter'
-        expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted{alertname="SourceLost"}
+        expr: gjallarhorn:alert:value{alertname="SourceLost"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2034,13 +2031,13 @@ spec:
         annotations:
           action: 'See which: ask Prometheus for `gjallarhorn_series_left_out`. Then let
             the role watch less, or report it as a bug if that finds nothing.'
-          condition: gjallarhorn_series_dropped > 0{{range printf `gjallarhorn:no_data{alertname="SeriesLeftOut",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: gjallarhorn_series_dropped > 0
           description: |-
             {{range query (printf `topk(1, gjallarhorn_series_left_out{instance=%q,role=%q})` $labels.instance $labels.role)}}The role has more series than its limit, above all of {{.Labels.family}}. {{end -}}
             Alerts and dashboards cannot show what is not on the exporter's page.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SeriesLeftOut",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.role}}, left-out series alert
             cleared'
           runbook_url: /runbooks/SeriesLeftOut
@@ -2048,7 +2045,7 @@ spec:
             series left out, alerts may be missing. Run {{ if eq $labels.role "quorum" }}curl
             localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{
             end }}'
-        expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"} and gjallarhorn:alert:lasted{alertname="SeriesLeftOut"}
+        expr: gjallarhorn:alert:value{alertname="SeriesLeftOut"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -2059,19 +2056,18 @@ spec:
           action: Find the error on the rules page of Prometheus, or with `kubectl -n $(kubectl
             get prometheus -A -o jsonpath='{.items[0].metadata.namespace}') logs -l app.kubernetes.io/name=prometheus
             --tail 200`.
-          condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0{{range
-            printf `gjallarhorn:no_data{alertname="RulesFailing",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: increase(prometheus_rule_evaluation_failures_total[10m]) > 0
           description: Prometheus cannot evaluate some of Gjallarhorn's rules, most often
             because two jobs scrape the same host.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RulesFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{reReplaceAll "^.*;" "" $labels.rule_group}},
             failing rules alert cleared'
           runbook_url: /runbooks/RulesFailing
           summary: '{{stripPort $labels.instance}}: rules in {{reReplaceAll "^.*;" "" $labels.rule_group}}
             fail, alerts may be missing. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted{alertname="RulesFailing"}
+        expr: gjallarhorn:alert:value{alertname="RulesFailing"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2105,17 +2101,17 @@ spec:
         annotations:
           action: 'On {{stripPort $labels.instance}}: `kubectl -n gjallarhorn get pods -o
             wide`, then `sudo tail /var/log/containers/gjallarhorn-router-* -n 50`.'
-          condition: up{job=~".*gjallarhorn-router.*"} == 0{{range printf `gjallarhorn:no_data{alertname="RouterDown",severity="critical",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: up{job=~".*gjallarhorn-router.*"} == 0
           description: Alertmanager keeps retrying, so no alert is lost, but nobody is notified
             until the router is back. This mail was sent by Alertmanager itself.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: router down alert cleared'
           runbook_url: /runbooks/RouterDown
           summary: '{{stripPort $labels.instance}}: alert router is not responding, no alert
             is delivered. Start gjallarhorn-router'
-        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"} and gjallarhorn:alert:lasted{alertname="RouterDown",severity="critical"}
+        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="critical"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2125,17 +2121,17 @@ spec:
         annotations:
           action: Open the targets page of Prometheus. The name of the job must contain
             `gjallarhorn-router`.
-          condition: absent(up{job=~".*gjallarhorn-router.*"}){{range printf `gjallarhorn:no_data{alertname="RouterDown",severity="warning",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: absent(up{job=~".*gjallarhorn-router.*"})
           description: Alerts may still be delivered, but Prometheus does not monitor the
             router that delivers them.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDown",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: 'prometheus: missing router job alert cleared'
           runbook_url: /runbooks/RouterDown
           summary: 'prometheus: no gjallarhorn-router is scraped, nobody sees it fail. Check
             the PodMonitor'
-        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"} and gjallarhorn:alert:lasted{alertname="RouterDown",severity="warning"}
+        expr: gjallarhorn:alert:value{alertname="RouterDown",severity="warning"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -2147,18 +2143,18 @@ spec:
             /gjallarhorn-router explain`, or `sudo tail /var/log/containers/gjallarhorn-router-*
             -n 50`.'
           condition: max by (job, instance, target) (gjallarhorn_router_oldest_undelivered_seconds)
-            > 120{{range printf `gjallarhorn:no_data{alertname="RouterOldestUndelivered",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 120
           description: The router cannot deliver to {{$labels.target}} at the moment. It
             keeps retrying and marks the message as late.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterOldestUndelivered",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.target}}, late messages alert
             cleared'
           runbook_url: /runbooks/RouterOldestUndelivered
           summary: '{{stripPort $labels.instance}}: a message to {{$labels.target}} has
             been waiting for {{humanizeDuration $value}}. Run the runbook''s command'
-        expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"} and gjallarhorn:alert:lasted{alertname="RouterOldestUndelivered"}
+        expr: gjallarhorn:alert:value{alertname="RouterOldestUndelivered"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2169,20 +2165,19 @@ spec:
           action: 'See the reason: `sudo tail /var/log/containers/gjallarhorn-router-* -n
             50`. Fix the address or password, then test it: `kubectl -n gjallarhorn exec
             gjallarhorn-router-0 -- /gjallarhorn-router send-test`.'
-          condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0{{range
-            printf `gjallarhorn:no_data{alertname="RouterTargetDown",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: min by (job, instance, target) (gjallarhorn_router_target_up) == 0
           description: '{{$labels.target}} rejects messages for a reason that retrying does
             not fix: the webhook was deleted, or the password is wrong. No alert gets there
             until this is fixed.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterTargetDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.target}}, rejected messages alert
             cleared'
           runbook_url: /runbooks/RouterTargetDown
           summary: '{{stripPort $labels.instance}}: {{$labels.target}} rejects all messages.
             Check its webhook address or password'
-        expr: gjallarhorn:alert:value{alertname="RouterTargetDown"} and gjallarhorn:alert:lasted{alertname="RouterTargetDown"}
+        expr: gjallarhorn:alert:value{alertname="RouterTargetDown"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2192,18 +2187,17 @@ spec:
         annotations:
           action: 'Check whether the disk is full or read-only: `df -h`, `dmesg -T | tail
             -50`.'
-          condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0{{range
-            printf `gjallarhorn:no_data{alertname="RouterJournalDown",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: min by (job, instance) (gjallarhorn_router_journal_up) == 0
           description: Alerts are still delivered from memory, and Alertmanager is asked
             to send them again. Do not restart the router until the disk works.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterJournalDown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: router journal alert cleared'
           runbook_url: /runbooks/RouterJournalDown
           summary: '{{stripPort $labels.instance}}: alert router cannot write to disk, a
             restart would lose alerts. Check df -h and dmesg'
-        expr: gjallarhorn:alert:value{alertname="RouterJournalDown"} and gjallarhorn:alert:lasted{alertname="RouterJournalDown"}
+        expr: gjallarhorn:alert:value{alertname="RouterJournalDown"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -2213,13 +2207,12 @@ spec:
         annotations:
           action: 'Read the messages and the reason: `kubectl -n gjallarhorn exec gjallarhorn-router-0
             -- /gjallarhorn-router explain`.'
-          condition: max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h])){{range
-            printf `gjallarhorn:no_data{alertname="RouterDeadLetters",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: max by (job, instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
           description: The target rejected the message for good, or could not be reached
             for a whole day. Nobody was notified.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RouterDeadLetters",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: undelivered messages alert cleared'
           runbook_url: /runbooks/RouterDeadLetters
           summary: '{{stripPort $labels.instance}}: {{$value}} {{if eq $value 1.0}}message{{else}}messages{{end}}
@@ -2259,15 +2252,26 @@ spec:
       name: gjallarhorn-zfs
       rules:
       - expr: last_over_time(gjallarhorn:alert:last_seen{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])
-          >= 0
+          >= 0 unless last_over_time(gjallarhorn:alert:last_seen{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1d])
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
           0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
+      - expr: |-
+          max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+        labels: {}
+        record: gjallarhorn:held
+      - expr: |-
+          0 * gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
+          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:open)
+        labels: {}
+        record: gjallarhorn:last
       - expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"} or
           gjallarhorn_series_dropped{role="backup"} > 0 unless on(job,instance) backup_left_out_targets)
         record: gjallarhorn:term:left_out
@@ -2287,9 +2291,9 @@ spec:
           label_join(time() - (backup_last_success_timestamp_seconds > 0)
           and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
           unless on(job,instance,target,item) backup_paused == 1
-          or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupOverdue"}[1d])
+          or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupOverdue"}
           and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
-          unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
+          unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupOverdue"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0
           and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
         labels:
@@ -2309,7 +2313,7 @@ spec:
           and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
           and on(job,instance,target,item) backup_deadline_timestamp_seconds
           unless on(job,instance,target,item) backup_paused == 1
-          unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
+          unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
         labels:
           alert_group: gjallarhorn-backup
@@ -2319,8 +2323,8 @@ spec:
       - expr: |-
           label_join((backup_last_files == 0 or backup_last_size_bytes == 0)
           and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1
-          or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupEmpty"}[1d])
-          and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
+          or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupEmpty"}
+          and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupEmpty"} and on(job,instance,target,item) ((backup_last_files or backup_last_size_bytes)
           and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1)
         labels:
@@ -2338,8 +2342,8 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(floor(100 * ((backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_files > 0) / (backup_usual_files > 0))) < 50
-          or on(job,instance,target,item) (last_over_time(gjallarhorn:alert:value{alertname="BackupShrunk"}[1d])
-          and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
+          or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupShrunk"}
+          and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
         labels:
           alert_group: gjallarhorn-backup
@@ -2355,9 +2359,26 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
+          label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupVerifyFailed
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
+          label_join(backup_unreadable_snapshots > 0 or 0 * (backup_damaged == 1),"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"} and on(job,instance,target) (backup_unreadable_snapshots
+          unless on(job,instance,target) (backup_read_back_state unless on(job,instance,target) backup_damaged))
+        labels:
+          alert_group: gjallarhorn-backup
+          alertname: BackupDamaged
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
           label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
           and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-          or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
+          or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(job,instance,target,item) (backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
@@ -2385,7 +2406,7 @@ spec:
           label_join(backup_last_success_timestamp_seconds == 0
           and on(job,instance,target,item) backup_lost_total > 0
           unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-          or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
+          or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
         labels:
           alert_group: gjallarhorn-backup
@@ -2396,7 +2417,7 @@ spec:
           label_join(increase(backup_lost_total[1d]) > 0
           and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
           or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0
-          unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:current{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
+          unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(job,instance,target,item) (backup_lost_total
           and on(job,instance,target,item) backup_last_success_timestamp_seconds)
         labels:
@@ -2430,12 +2451,13 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           gjallarhorn:current{alertname=~"BackupsLeftOut"} and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+          or gjallarhorn:current{alertname=~"BackupDamaged"} and on(job,instance,target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"}) unless on(job,instance,target) (backup_damaged or backup_unreadable_snapshots > 0)
           or gjallarhorn:current{alertname=~"BackupStoreUnavailable"} and on(job,instance,target) backup_store_available
           or gjallarhorn:current{alertname=~"BackupPartMissing"} and on(job,instance,target) gjallarhorn:term:read
           or gjallarhorn:current{alertname=~"BackupShrunk"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) (backup_usual_files or backup_usual_size_bytes)
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
           or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"} and on(job,instance,target,item) backup_paused == 1
           or gjallarhorn:current{alertname=~"BackupNeverSucceeded"} and on(job,instance,target,item) gjallarhorn:term:told_as_missing
           or (gjallarhorn:current{alertname="BackupLost",severity="critical"} or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"}) and on(job,instance,target,item) gjallarhorn:term:unscheduled
@@ -2446,7 +2468,7 @@ spec:
       - expr: |-
           label_join(backup_data_state{state="dropped"} == 1
           unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-          or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:current{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
+          or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
           or gjallarhorn:current{alertname="BackupDataDropped"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
         labels:
           alert_group: gjallarhorn-backup-coverage
@@ -2455,7 +2477,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(backup_data_state{state="none"} == 1
-          or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:current{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
+          or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
           or gjallarhorn:current{alertname="BackupMissing"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
         labels:
           alert_group: gjallarhorn-backup-coverage
@@ -2513,6 +2535,9 @@ spec:
       - expr: min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset
           4d))
         record: gjallarhorn:term:low_4
+      - expr: gjallarhorn:term:low_4 or 0 * gjallarhorn:term:low_0 + on(job,pool) group_left()
+          max by(job,pool) (gjallarhorn:term:low_4 unless on(job,instance) up)
+        record: gjallarhorn:term:low_before
       - expr: |-
           label_replace(min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - gjallarhorn:term:low_0,"day","0","","")
           or label_replace(min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
@@ -2524,7 +2549,7 @@ spec:
           * on(job,instance,pool,dataset) group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset) (1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)") or zfs_dataset_claim_info{claim=""} * on(volume) group_left(namespace,persistentvolumeclaim) topk by(volume) (1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
           or on(job,instance,pool,dataset)
           gjallarhorn:term:percent_of_quota >= 90
-          or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= 90 - 5) and on(job,instance,pool,dataset) gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
+          or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= 90 - 5) and on(job,instance,pool,dataset) gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
           or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota)
         labels:
           alert_group: gjallarhorn-datasets
@@ -2562,9 +2587,9 @@ spec:
           label_join(ceil(gjallarhorn:term:low_0 / (quantile by(job,instance,pool) (1 / 3,gjallarhorn:term:growth) > 0)) <= 14
           and count by(job,instance,pool) ((gjallarhorn:term:growth) * (14 + 16) > on(job,instance,pool) group_left() gjallarhorn:term:low_0) == 4
           and on(job,instance,pool) zfs_pool_available_bytes
-          or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_4 - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
-          and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_4)
+          or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
+          and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolFillingUp
@@ -2591,7 +2616,7 @@ spec:
           * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
           * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
           unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) gjallarhorn:current{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
+          or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
           or gjallarhorn:current{alertname="SmartDiskFailing"} and on(job,instance,serial) (smart_disk_failing == 0 and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
@@ -2599,11 +2624,11 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0)
+          label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0)
           * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
           * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
           unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0) and on(job,instance,serial) gjallarhorn:current{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
+          or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
           or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
@@ -2611,11 +2636,19 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
+          label_join((max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) >= 50) * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartErrorsOld"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) and on(job,instance,serial) smart_disk_info)
+        labels:
+          alert_group: gjallarhorn-smart
+          alertname: SmartErrorsOld
+          severity: info
+        record: gjallarhorn:check
+      - expr: |-
           label_join((max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) >= 2)
           * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
           * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
           unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) gjallarhorn:current{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
+          or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
           or gjallarhorn:current{alertname="SmartCableErrors"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
@@ -2635,7 +2668,7 @@ spec:
           label_join((smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on(job,instance,serial) smart_disk_info{medium="hdd"} or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
           * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
           or on(job,instance,serial) (smart_disk_temperature_celsius > 70 - 3
-          or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) gjallarhorn:current{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
+          or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
           or gjallarhorn:current{alertname="SmartDiskHot"} and on(job,instance,serial) (smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
@@ -2667,7 +2700,7 @@ spec:
           and on(pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= 3
           or on(job,instance,pool,vdev) (zfs_vdev_slowdown_ratio
           * on(job,instance,pool,vdev) group_left(name,serial)
-          topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + 3) / 2) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDiskLagging"} >= 3000)
+          topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + 3) / 2) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskLagging"} >= 3000)
           * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
           or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,alert_subject) (label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)") and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio < 3 unless on(alert_subject) vector(1))
           or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,pool,vdev,alert_subject) zfs_vdev_slowdown_ratio
@@ -2710,7 +2743,7 @@ spec:
           (max by(job,instance,pool) (zfs_pool_state{state="transitioning"}) == 1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
           or
           max by(job,instance,pool) (min_over_time(zfs_pool_state{state="transitioning"}[10m]) == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset 10m == 1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-          or on(job,instance,pool) (zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
+          or on(job,instance,pool) (zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(job,instance,pool) (zfs_pool_state
           unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
         labels:
@@ -2744,7 +2777,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
-          or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
+          or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
           or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
           or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool) (zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
           unless on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
@@ -2757,7 +2790,7 @@ spec:
           label_join(zfs_pool_state{state="degraded"} == 1
           unless on(job,instance,pool) (min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
           or (zfs_pool_state{state="degraded"} == 0) + 1 and on(job,instance,pool) zfs_pool_failed_disks
-          or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning|offline"} == 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
+          or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning|offline"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(job,instance,pool) (zfs_pool_state{state="degraded"} == 0
           unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
         labels:
@@ -2779,7 +2812,7 @@ spec:
           > 0
           unless on(job,instance,pool,vdev) zfs_disk_earlier_errors{was="faulted"}
           or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors))
-          * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDeviceErrors"} >= 120)
+          * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)
           * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
           or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(job,instance,pool) zfs_vdev_errors_total
           and on(job,instance,pool) zfs_vdev_info
@@ -2793,9 +2826,9 @@ spec:
           - on(job,instance,pool,vdev) group_left()
           min by(job,instance,pool,vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
           > 0
-          or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (last_over_time(gjallarhorn:alert:value{alertname="ZfsDiskSlow"}[1d]))
+          or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (gjallarhorn:last{alertname="ZfsDiskSlow"})
           and on(job,instance,pool,vdev) (label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)") and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
-          and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) gjallarhorn:current{alertname="ZfsDiskSlow"})
+          and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskSlow"})
           * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
           or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(job,instance,pool) zfs_vdev_slow_ios_total
           and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
@@ -2843,7 +2876,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(gjallarhorn:term:percent_full >= 90
-          or on(job,instance,pool) (gjallarhorn:term:percent_full >= 90 - 2) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
+          or on(job,instance,pool) (gjallarhorn:term:percent_full >= 90 - 2) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2854,7 +2887,7 @@ spec:
           label_join(gjallarhorn:term:percent_full >= 95
           and on(job,instance,pool)
           (zfs_pool_available_bytes + 12 * 3600 * deriv(zfs_pool_available_bytes[6h]) or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128 * 2^30) - zfs_pool_allocated_bytes - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])) <= 0.001 * zfs_pool_size_bytes
-          or on(job,instance,pool) (gjallarhorn:term:percent_full >= 95 - 1) and on(job,instance,pool) gjallarhorn:current{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
+          or on(job,instance,pool) (gjallarhorn:term:percent_full >= 95 - 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolFull"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2881,9 +2914,9 @@ spec:
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} ^ 0)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
+          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
           or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="removed"}[1ms])
@@ -2897,27 +2930,27 @@ spec:
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
           + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
+          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
           or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |-
-          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:lasted)
           unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
           label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
           or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
           or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} < time() - 604800) + time(),"alert_state","expired","","")
           or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])
+          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
           or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
           or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
         labels: {}
@@ -2926,17 +2959,14 @@ spec:
         labels:
           alert_group: gjallarhorn-zfs
         record: gjallarhorn:alert:evaluated
-      - expr: floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state="no_data"}[1ms])
-        labels: {}
-        record: gjallarhorn:no_data
       - expr: |-
-          label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))
-          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})) ^ 0)
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))
+          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})) ^ 0)
           * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
           "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
           "format",",","alert_state","seen","alertname","severity","format","interval"),
-          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)")
+          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
+          "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: BackupOverdue
@@ -2944,20 +2974,20 @@ spec:
           action: |-
             {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
             See what is known: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}. {{if $too_small}}If the data was deleted on purpose, set `usual-since` of the target to that day.{{else}}Then start the backup by hand and read its output.{{end}}{{if $labels.item}} If it has ended for good, add it to `retired` of the target.{{end}}
-          condition: backup_deadline_timestamp_seconds < time(){{range printf `gjallarhorn:no_data{alertname="BackupOverdue",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_deadline_timestamp_seconds < time()
           description: |-
             {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}overdue backup alert cleared'
           runbook_url: /runbooks/BackupOverdue
           summary: |-
             {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
             {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted{alertname="BackupOverdue"}
+        expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -2969,19 +2999,19 @@ spec:
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
             {{if eq $kind "zfs"}}Add the dataset to the job that makes or sends the snapshots. If it needs none: `zfs set gjallarhorn:backup=none DATASET`.{{else}}Start the backup by hand and read its output. Then compare the place it writes to with `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}}
           condition: backup_last_success_timestamp_seconds == 0 and backup_deadline_timestamp_seconds
-            < time(){{range printf `gjallarhorn:no_data{alertname="BackupNeverSucceeded",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            < time()
           description: This backup is in the exporter's configuration, and not one good
             copy of it was found.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupNeverSucceeded",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}missing backup alert cleared'
           runbook_url: /runbooks/BackupNeverSucceeded
           summary: |-
             {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}{{$labels.target}}: {{if eq $kind "zfs"}}no snapshot{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted{alertname="BackupNeverSucceeded"}
+        expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -2992,13 +3022,12 @@ spec:
           action: |-
             {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
             {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
-          condition: backup_last_files == 0 or backup_last_size_bytes == 0{{range printf
-            `gjallarhorn:no_data{alertname="BackupEmpty",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: backup_last_files == 0 or backup_last_size_bytes == 0
           description: The backup tool reported success, but there is nothing to restore
             from the newest backup. Clean-up jobs may soon delete the last good one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}empty backup alert cleared'
           runbook_url: /runbooks/BackupEmpty
@@ -3013,20 +3042,20 @@ spec:
       - alert: BackupIncomplete
         annotations:
           action: Read the log of the backup job for the first error, and start it again.
-          condition: backup_last_result{result=~"partial|failed"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupIncomplete",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_last_result{result=~"partial|failed"} == 1
           description: |-
             {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
             {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}incomplete backup alert cleared'
           runbook_url: /runbooks/BackupIncomplete
           summary: |-
             {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
             {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{else}}. Read the log of its job{{end}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted{alertname="BackupIncomplete"}
+        expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3039,13 +3068,13 @@ spec:
             `usual-since` of the target to that day{{else}}the alert ends after four more
             backups{{end}}.'
           condition: 100 * backup_last_files / backup_usual_files < 50 or 100 * backup_last_size_bytes
-            / backup_usual_size_bytes < 50{{range printf `gjallarhorn:no_data{alertname="BackupShrunk",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            / backup_usual_size_bytes < 50
           description: '{{if lt $value 1.0}}Almost everything is missing in the newest backup.
             It does not count as good, so the backup becomes overdue at its deadline.{{else}}Much
             of what was in the backups before is missing in the newest one.{{end}}'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupShrunk",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}shrunken backup alert cleared'
           runbook_url: /runbooks/BackupShrunk
@@ -3062,13 +3091,13 @@ spec:
           action: |-
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
             {{if eq $kind "velero"}}See why it was skipped: `velero backup describe NAME --details`.{{else}}Look whether it is mounted and the job still includes it.{{end}} If it is gone on purpose, add it to `retired` of the target.
-          condition: backup_part_state{state=~"missing|empty"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupPartMissing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_part_state{state=~"missing|empty"} == 1
           description: |-
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
             The tool reported success, but this cannot be restored from the newest backup. Older backups have it until they expire.{{if eq $kind "velero"}} Velero skips hostPath volumes, and the volumes of pods that do not run.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPartMissing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{reReplaceAll "^.{3,}(.{28})$" "…$1" $labels.part}},
             missing part alert cleared'
           runbook_url: /runbooks/BackupPartMissing
@@ -3080,25 +3109,63 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: BackupVerifyFailed
+        annotations:
+          action: Read the log of the verification. Make a new backup on another disk before
+            you repair anything.
+          condition: backup_verify_failed_timestamp_seconds > 0
+          description: The stored data is damaged, or the verification itself did not work.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: failed verification alert cleared'
+          runbook_url: /runbooks/BackupVerifyFailed
+          summary: '{{$labels.target}}: verification FAILED, some backups may not be restorable.
+            Read the log of its job'
+        expr: gjallarhorn:alert:value{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
+      - alert: BackupDamaged
+        annotations:
+          action: 'See what is damaged: `curl localhost:19134/explain/backup` on {{stripPort
+            $labels.instance}}. Then `restic check`.'
+          condition: backup_unreadable_snapshots > 0 or backup_damaged == 1
+          description: Where some files are damaged, others may be. New backups can depend
+            on them too.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDamaged",alert_group="gjallarhorn-backup",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{$labels.target}}: damaged repository alert cleared'
+          runbook_url: /runbooks/BackupDamaged
+          summary: |-
+            {{$labels.target}}: {{if eq $value 0.0}}repository is DAMAGED, some files cannot be restored
+            {{- else}}{{$value}} snapshot{{if gt $value 1.0}}s{{end}} cannot be read, the disk may be failing{{end}}. Run restic check
+        expr: gjallarhorn:alert:value{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}
+          and gjallarhorn:alert:lasted >= 1800
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: BackupScheduleRemoved
         annotations:
           action: If it was a mistake, create it again under the same name. Otherwise the
             alert ends after 2 days, or when you add the name to `retired` of the target.
           condition: time() - backup_removed_timestamp_seconds < 2 * 86400 and on (job,
-            instance, target) backup_target_info{kind=~"velero|cronjobs"}{{range printf
-            `gjallarhorn:no_data{alertname="BackupScheduleRemoved",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+            instance, target) backup_target_info{kind=~"velero|cronjobs"}
           description: Its backups are no longer expected, so nothing else tells you that
             they have stopped.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupScheduleRemoved",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}removed schedule alert cleared'
           runbook_url: /runbooks/BackupScheduleRemoved
           summary: '{{$labels.target}}: the schedule {{with $labels.item}}{{reReplaceAll
             "^(.{28}).{3,}$" "$1…" .}} {{end}}was removed, it makes no more backups. Was
             that you?'
-        expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted{alertname="BackupScheduleRemoved"}
+        expr: gjallarhorn:alert:value{alertname="BackupScheduleRemoved"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3110,12 +3177,12 @@ spec:
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end -}}
             Resume it{{if eq $kind "velero"}}: `velero schedule unpause NAME`{{else if eq $kind "cronjobs"}}: set `suspend: false` in the CronJob{{end}}. If it is not needed any more, add it to `retired` of the target.
           condition: time() - backup_deadline_timestamp_seconds > 7 * 86400 and on (job,
-            instance, target, item) backup_paused == 1{{range printf `gjallarhorn:no_data{alertname="BackupPaused",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            instance, target, item) backup_paused == 1
           description: A paused schedule makes no backups and is never overdue, while its
             old backups may expire.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPaused",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}paused backup alert cleared'
           runbook_url: /runbooks/BackupPaused
@@ -3131,12 +3198,12 @@ spec:
         annotations:
           action: If it is still needed, start it again. If not, add it to `retired` of
             the target.
-          condition: backup_forgotten_timestamp_seconds{reason="old"}{{range printf `gjallarhorn:no_data{alertname="BackupForgotten",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_forgotten_timestamp_seconds{reason="old"}
           description: It has made no backup for longer than `forget-after`, and raises
             no more alerts until it makes one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupForgotten",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}forgotten backup alert cleared'
           runbook_url: /runbooks/BackupForgotten
@@ -3154,19 +3221,19 @@ spec:
             Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
             {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
           condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total >
-            0{{range printf `gjallarhorn:no_data{alertname="BackupLost",severity="critical",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            0
           description: Backups that were there are not there any more. Clean-up jobs keep
             the newest one, so this was a person, a mistake in a script, or somebody who
             should not have access.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
           summary: '{{$labels.target}}: all good backups{{with $labels.item}} of {{reReplaceAll
             "^(.{28}).{3,}$" "$1…" .}}{{end}} are GONE. Who deleted them?'
-        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted{alertname="BackupLost",severity="critical"}
+        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3177,20 +3244,20 @@ spec:
           action: |-
             Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
             {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
-          condition: increase(backup_lost_total[1d]) > 0{{range printf `gjallarhorn:no_data{alertname="BackupLost",severity="warning",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: increase(backup_lost_total[1d]) > 0
           description: Backups that were there are not there any more. Clean-up jobs keep
             the newest one, so this was a person, a mistake in a script, or somebody who
             should not have access.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$"
             "$1…" .}}, {{end}}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
           summary: |-
             {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
             {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted{alertname="BackupLost",severity="warning"}
+        expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3200,20 +3267,19 @@ spec:
         annotations:
           action: 'See the reason and the command that helps: `curl localhost:19134/explain/backup`
             on {{stripPort $labels.instance}}.'
-          condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1{{range printf
-            `gjallarhorn:no_data{alertname="BackupUnreadable",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: gjallarhorn_source_state{role="backup",state!="ok"} == 1
           description: The exporter cannot read where the backups of {{$labels.target}}
             are. They may be fine. If this lasts until the next one is due, it counts as
             overdue.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupUnreadable",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: unreadable backups alert cleared'
           runbook_url: /runbooks/BackupUnreadable
           summary: |-
             {{$state:=$labels.state}}{{range query (printf `gjallarhorn_source_state{instance=%q,role="backup",item=%q,state!="ok"} == 1` $labels.instance $labels.item)}}{{$state = .Labels.state}}{{end -}}
             {{$labels.target}}: cannot see its backups ({{$state}}). Run curl localhost:19134/explain/backup on {{stripPort $labels.instance}}
-        expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted{alertname="BackupUnreadable"}
+        expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3224,19 +3290,18 @@ spec:
           action: Give the targets fewer items (`group-by`, `exclude`, `retired`), or move
             some targets to a second exporter.
           condition: sum by (job, instance) (backup_left_out_targets or max by (job, instance,
-            target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0{{range printf
-            `gjallarhorn:no_data{alertname="BackupsLeftOut",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+            target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0
           description: |-
             {{range query (printf `max(backup_left_out_targets{instance=%q}) > 0` $labels.instance)}}Targets that are not read at all: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `sum(backup_left_out_items{instance=%q,what="deadlines"})` $labels.instance)}}Backups that cannot become overdue: {{printf "%.0f" .Value}}. {{end}}{{range query (printf `topk(1, backup_left_out_items{instance=%q,what="alerts"})` $labels.instance)}}Most is left out of {{.Labels.target}}. {{end -}}
             What is left out raises no alert if it fails.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupsLeftOut",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: too many backups alert cleared'
           runbook_url: /runbooks/BackupsLeftOut
           summary: '{{stripPort $labels.instance}}: too many backups, {{printf "%.0f" $value}}
             {{if eq $value 1.0}}is{{else}}are{{end}} not fully watched. Run curl localhost:19134/explain/backup'
-        expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted{alertname="BackupsLeftOut"}
+        expr: gjallarhorn:alert:value{alertname="BackupsLeftOut"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3246,16 +3311,16 @@ spec:
         annotations:
           action: 'Read the reason: `curl localhost:19134/explain/backup` on {{stripPort
             $labels.instance}}, or `velero backup-location get`.'
-          condition: backup_store_available == 0{{range printf `gjallarhorn:no_data{alertname="BackupStoreUnavailable",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_store_available == 0
           description: Backups cannot be made or restored until the storage is available.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupStoreUnavailable",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: {{$labels.store}}, unavailable storage alert cleared'
           runbook_url: /runbooks/BackupStoreUnavailable
           summary: '{{$labels.target}}: Velero cannot use its storage {{$labels.store}},
             the next backup will fail. Is the server up?'
-        expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted{alertname="BackupStoreUnavailable"}
+        expr: gjallarhorn:alert:value{alertname="BackupStoreUnavailable"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3266,19 +3331,19 @@ spec:
           action: 'Include it again in its backup{{with $labels.target}} (target {{.}}){{end}}.
             If it needs none: `kubectl -n NAMESPACE annotate pvc NAME gjallarhorn/backup=none`,
             or `zfs set gjallarhorn:backup=none DATASET`.'
-          condition: backup_data_state{state="dropped"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupDataDropped",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_data_state{state="dropped"} == 1
           description: It had a copy, and the newest backups lack it. Its last copy is lost
             when the older backups expire.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupDataDropped",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
             "$1…$2" $labels.data}}, backup alert cleared'
           runbook_url: /runbooks/BackupDataDropped
           summary: |-
             {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} is no longer backed up, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
             {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted{alertname="BackupDataDropped"}
+        expr: gjallarhorn:alert:value{alertname="BackupDataDropped"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3288,20 +3353,20 @@ spec:
         annotations:
           action: 'Add it to a backup. If it needs none: `kubectl -n NAMESPACE annotate
             pvc NAME gjallarhorn/backup=none`, or `zfs set gjallarhorn:backup=none DATASET`.'
-          condition: backup_data_state{state="none"} == 1{{range printf `gjallarhorn:no_data{alertname="BackupMissing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_data_state{state="none"} == 1
           description: This data is lost if its disk or pool fails. Snapshots on the same
             pool are no backup, and Velero skips hostPath volumes, the default storage of
             MicroK8s. You are told only once.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupMissing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
             "$1…$2" $labels.data}}, backup alert cleared'
           runbook_url: /runbooks/BackupMissing
           summary: |-
             {{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} has no backup, {{if eq $labels.reason "host-path"}}Velero skips hostPath volumes
             {{- else if eq $labels.reason "same-pool"}}its copies are on the same pool{{else if eq $labels.reason "excluded"}}{{or $labels.target "the backup"}} excludes it{{else if eq $labels.reason "part"}}its backup is empty or failed{{else if eq $labels.reason "not-replicated"}}it is not replicated with its parent{{else}}no watched backup includes it{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted{alertname="BackupMissing"}
+        expr: gjallarhorn:alert:value{alertname="BackupMissing"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3311,18 +3376,18 @@ spec:
         annotations:
           action: Back it up again, with a Schedule whose `ttl` outlasts its next run.
           condition: floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400)
-            < 7{{range printf `gjallarhorn:no_data{alertname="BackupCopyExpiring",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            < 7
           description: Velero deletes that Backup, and no new one is expected before.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCopyExpiring",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
             "$1…$2" $labels.data}}, expiry alert cleared'
           runbook_url: /runbooks/BackupCopyExpiring
           summary: '{{stripPort $labels.instance}}: last copy of {{$labels.type}} {{reReplaceAll
             "^(.{12}).{3,}(.{24})$" "$1…$2" $labels.data}} expires {{if lt $value 2.0}}within
             2{{else}}in {{$value}}{{end}} days. Back it up'
-        expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted{alertname="BackupCopyExpiring"}
+        expr: gjallarhorn:alert:value{alertname="BackupCopyExpiring"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3334,11 +3399,11 @@ spec:
             $labels.instance $labels.data)}} from the Backup {{.Labels.velero_backup}}{{if
             .Value}} before {{(toTime .Value).Format "2 Jan"}}{{end}}{{end}}. If it was
             on purpose, set `usual-since` of the target to that day.
-          condition: backup_data_recreated_smaller == 1{{range printf `gjallarhorn:no_data{alertname="BackupClaimRecreated",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: backup_data_recreated_smaller == 1
           description: Its earlier data is lost when the older Backups expire.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupClaimRecreated",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.type}} {{reReplaceAll "^(.{12}).{3,}(.{24})$"
             "$1…$2" $labels.data}}, new claim alert cleared'
           runbook_url: /runbooks/BackupClaimRecreated
@@ -3353,18 +3418,17 @@ spec:
         annotations:
           action: 'Add `pool: POOL`, `pool: HOST:POOL` or `offsite: true` to the target
             on {{stripPort $labels.instance}}.'
-          condition: count by (job, instance, target) (backup_data_state{reason="storage"}){{range
-            printf `gjallarhorn:no_data{alertname="BackupPoolUnknown",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: count by (job, instance, target) (backup_data_state{reason="storage"})
           description: Until then its data does not count as covered. You are told only
             once.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupPoolUnknown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{$labels.target}}: unknown pool alert cleared'
           runbook_url: /runbooks/BackupPoolUnknown
           summary: '{{$labels.target}}: its backups may be on the same disks as the data.
             Set its pool'
-        expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"} and gjallarhorn:alert:lasted{alertname="BackupPoolUnknown"}
+        expr: gjallarhorn:alert:value{alertname="BackupPoolUnknown"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3376,19 +3440,19 @@ spec:
             {{if and (eq $labels.source "claims") (eq $labels.state "denied") -}}
             Since an upgrade the exporter needs the right to list claims and volumes: apply the new `backup-rbac.yaml`, or upgrade the chart.{{else}}See the reason: `curl localhost:19134/explain/backup` on {{stripPort $labels.instance}}.{{end}} To do without: `coverage: {{printf "{%s" $labels.source}}: false}` below `backup`.
           condition: gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"}
-            == 1{{range printf `gjallarhorn:no_data{alertname="BackupCoverageUnknown",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            == 1
           description: The backups are still watched, but nobody notices {{$labels.source}}
             that are in none of them.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupCoverageUnknown",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: {{$labels.source}}, unreadable list alert
             cleared'
           runbook_url: /runbooks/BackupCoverageUnknown
           summary: |-
             {{stripPort $labels.instance}}: cannot list {{$labels.source}} ({{$labels.state}}), so missing backups go unnoticed
             {{- if and (eq $labels.source "claims") (eq $labels.state "denied")}}. Update its RBAC{{end}}
-        expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted{alertname="BackupCoverageUnknown"}
+        expr: gjallarhorn:alert:value{alertname="BackupCoverageUnknown"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3399,13 +3463,13 @@ spec:
           action: |-
             See what takes up the space: `zfs list -o space,quota,refquota -r {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`. {{if $labels.persistentvolumeclaim -}}
             Make the volume larger: `kubectl -n {{$labels.namespace}} edit pvc {{$labels.persistentvolumeclaim}}`, `spec.resources.requests.storage`.{{else}}Delete something, or raise the limit: `zfs set {{range query (printf `topk(1, zfs_dataset_quota_used_ratio{instance=%q,dataset=%q})` $labels.instance $labels.dataset)}}{{.Labels.kind}}{{else}}quota{{end}}=SIZE {{reReplaceAll "^(.* .*)$" "'$1'" $labels.dataset}}`.{{end}}
-          condition: 100 * zfs_dataset_quota_used_ratio >= 90{{range printf `gjallarhorn:no_data{alertname="ZfsQuotaNearlyFull",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: 100 * zfs_dataset_quota_used_ratio >= 90
           description: |-
             When {{$labels.dataset}} reaches its quota, writes to it fail, however much space the pool has.
             {{- range query (printf `topk(1, zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q} > 0 and on (instance, dataset) zfs_dataset_quota_used_ratio{kind="quota"} >= (90 - 5) / 100)` $labels.instance $labels.dataset)}} Its snapshots hold {{humanize1024 .Value}}B.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsQuotaNearlyFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
             {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}, quota alert cleared
@@ -3413,7 +3477,7 @@ spec:
           summary: |-
             {{stripPort $labels.instance}}: {{if $labels.persistentvolumeclaim}}volume {{printf "%s/%s" $labels.namespace $labels.persistentvolumeclaim | reReplaceAll "^.{2,}(.{27})$" "…$1"}}
             {{- else}}{{$labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}} {{if ge $value 100.0}}has used up its quota, writes fail{{else}}is at {{$value}} % of its quota{{end}}. {{if $labels.persistentvolumeclaim}}Make it larger{{else}}Free space or raise it{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"} and gjallarhorn:alert:lasted{alertname="ZfsQuotaNearlyFull"}
+        expr: gjallarhorn:alert:value{alertname="ZfsQuotaNearlyFull"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3425,20 +3489,20 @@ spec:
             Load the key: `zfs load-key {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
             {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"})
-            > 0 and on (job, instance, pool) zfs_pool_expected{{range printf `gjallarhorn:no_data{alertname="ZfsDatasetLocked",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0 and on (job, instance, pool) zfs_pool_expected
           description: Encrypted data on {{$labels.pool}} could be used before the last
             boot, and its key is not loaded now. Programs may start with empty folders,
             and backups of them copy nothing.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, locked dataset alert
             cleared'
           runbook_url: /runbooks/ZfsDatasetLocked
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
             {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
-        expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"} and gjallarhorn:alert:lasted{alertname="ZfsDatasetLocked"}
+        expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3449,19 +3513,19 @@ spec:
           action: See whether programs have written into the empty folder. Then run `zfs
             mount -a`, or `mount -a` for datasets in /etc/fstab, and restart them.
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="unmounted"})
-            > 0 and on (job, instance, pool) zfs_pool_expected{{range printf `gjallarhorn:no_data{alertname="ZfsDatasetUnmounted",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 0 and on (job, instance, pool) zfs_pool_expected
           description: Data on {{$labels.pool}} was mounted before the last boot and is
             not now. Programs may start with empty folders, and backups of them copy nothing.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetUnmounted",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, unmounted dataset
             alert cleared'
           runbook_url: /runbooks/ZfsDatasetUnmounted
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
             {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted{alertname="ZfsDatasetUnmounted"}
+        expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3472,19 +3536,18 @@ spec:
           action: If it was imported so to rescue data, copy the data first. Otherwise stop
             what uses it and run `zpool export {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}
             && zpool import {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`.
-          condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected{{range
-            printf `gjallarhorn:no_data{alertname="ZfsPoolReadOnly",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: zfs_pool_readonly == 1 and on (job, instance, pool) zfs_pool_expected
           description: '{{$labels.pool}} can be read. Nothing can be written to it, and
             it is neither scrubbed nor resilvered.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolReadOnly",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, read-only alert
             cleared'
           runbook_url: /runbooks/ZfsPoolReadOnly
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is imported read-only,
             all writes and snapshots fail'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"} and gjallarhorn:alert:lasted{alertname="ZfsPoolReadOnly"}
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3495,21 +3558,20 @@ spec:
           action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
             .*)$" "''$1''" $labels.pool}}`. Stop what writes too much, delete old snapshots,
             or order disks.'
-          condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0{{range
-            printf `gjallarhorn:no_data{alertname="ZfsPoolFillingUp",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: predict_linear(zfs_pool_available_bytes[4d], 14 * 86400) <= 0
           description: |-
             {{$labels.pool}} has been growing for days, and every write fails when it is full.
             {{- range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool)}} {{.Labels.dataset}} grew by {{humanize1024 .Value}}B in four days{{range query (printf `sum(delta(zfs_dataset_used_by_snapshots_bytes{instance=%q,dataset=%q}[4d])) > 0` $labels.instance .Labels.dataset)}}, its snapshots by {{humanize1024 .Value}}B{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFillingUp",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, filling up alert
             cleared'
           runbook_url: /runbooks/ZfsPoolFillingUp
           summary: |-
             {{stripPort $labels.instance}}: pool {{$labels.pool}} is full in {{if le $value 1.0}}a day{{else}}{{$value}} days{{end}}. {{range query (printf `topk(1, sum by (dataset) (delta(zfs_dataset_own_bytes{instance=%q,pool=%q}[4d])) > 0)` $labels.instance $labels.pool) -}}
             {{.Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}} grows most{{else}}Free space or add disks{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"} and gjallarhorn:alert:lasted{alertname="ZfsPoolFillingUp"}
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolFillingUp"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3520,13 +3582,13 @@ spec:
           action: |-
             Check that there is a good backup. Then {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
             connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
-          condition: smart_disk_failing == 1{{range printf `gjallarhorn:no_data{alertname="SmartDiskFailing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: smart_disk_failing == 1
           description: |-
             Disks that report this often stop within days or weeks.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
             {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}} Its full report: `sudo smartctl -a {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskFailing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}}, failing disk alert cleared'
           runbook_url: /runbooks/SmartDiskFailing
@@ -3541,37 +3603,58 @@ spec:
       - alert: SmartErrorsGrowing
         annotations:
           action: |-
-            Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the count grows again, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
+            Check the backup, then test the disk overnight: `sudo smartctl -t long {{with query (printf `smart_disk_info{instance=%q,serial=%q}` $labels.instance $labels.serial)}}{{(first .).Labels.smartctl}}{{else}}DISK{{end}}`. If the test fails or the count grows, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
             connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
-          condition: smart_disk_errors_new{kind!="cable"} > 0{{range printf `gjallarhorn:no_data{alertname="SmartErrorsGrowing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"}
+            > 0
           description: |-
-            The disk has counted more errors of its own within three days
+            The disk cannot read some sectors, or has counted new errors within three days
             {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
-            in pool {{.}}{{end}}, new errors alert cleared'
+            in pool {{.}}{{end}}, media errors alert cleared'
           runbook_url: /runbooks/SmartErrorsGrowing
           summary: |-
-            {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} new {{if query (printf `max(smart_disk_errors_new{instance=%q,serial=%q,kind=~"reallocated|pending|uncorrectable"}) == max(smart_disk_errors_new{instance=%q,serial=%q,kind!="cable"})` $labels.instance $labels.serial $labels.instance $labels.serial)}}bad sector{{else}}media error{{end}}
-            {{- if ne $value 1.0}}s{{end}}. Plan a new disk
+            {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} has {{printf "%.0f" $value}} {{$d:=printf "instance=%q,serial=%q" $labels.instance $labels.serial -}}
+            {{if query (printf `max(smart_disk_errors_new{%s,kind!="cable"}) == 0` $d)}}unreadable sector{{else if query (printf `smart_disk_errors_new{%s,kind=~"reallocated|pending|uncorrectable"} == %f` $d $value)}}new bad sector{{else}}new media error{{end}}{{if ne $value 1.0}}s{{end}}. Plan a new disk
         expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
         labels:
           alert_group: ""
           alert_id: ""
           severity: warning
+      - alert: SmartErrorsOld
+        annotations:
+          action: 'See its counts, and test it as the runbook says: `curl localhost:19134/explain/smart`.'
+          condition: smart_disk_errors{kind!~"cable|pending"} >= 50
+          description: A disk with so many errors fails more often than others. New errors
+            get a warning.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsOld",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
+            in pool {{.}}{{end}}, old errors alert cleared'
+          runbook_url: /runbooks/SmartErrorsOld
+          summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
+            in pool {{.}}{{end}} has had {{printf "%.0f" $value}} media errors. Test it'
+        expr: gjallarhorn:alert:value{alertname="SmartErrorsOld"} and gjallarhorn:alert:lasted
+          >= 600
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: info
       - alert: SmartCableErrors
         annotations:
           action: Switch the host off, then reseat or replace the data cable of this disk,
             or move the disk to another bay.
-          condition: smart_disk_errors_new{kind="cable"} >= 2{{range printf `gjallarhorn:no_data{alertname="SmartCableErrors",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: smart_disk_errors_new{kind="cable"} >= 2
           description: |-
             Data was damaged between the disk and its controller. A new disk would not help.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
             {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartCableErrors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}}, cable alert cleared'
           runbook_url: /runbooks/SmartCableErrors
@@ -3588,13 +3671,13 @@ spec:
           action: |-
             Within the next weeks, {{with query (printf `zfs_disk_info{instance=%q,pool=%q,vdev=%q,replace!=""}` $labels.instance $labels.pool $labels.vdev) -}}
             connect a new disk and {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}run `{{(first .).Labels.replace}}`{{end}}. Leave the old one in until the resilver has finished{{else}}copy what is on it to a new disk{{end}}.
-          condition: 100 * smart_disk_wear_ratio >= 90{{range printf `gjallarhorn:no_data{alertname="SmartDiskWorn",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: 100 * smart_disk_wear_ratio >= 90
           description: |-
             This SSD has used {{$value}} % of the writes that it is made for. It may work for longer, or become read-only.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
             {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskWorn",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}}, wear alert cleared'
           runbook_url: /runbooks/SmartDiskWorn
@@ -3610,20 +3693,19 @@ spec:
           action: Check that the fans turn and that air reaches the disk. An NVMe disk may
             need a heat sink.
           condition: smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius
-            > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}{{range printf
-            `gjallarhorn:no_data{alertname="SmartDiskHot",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+            > 55 and on (job, instance, serial) smart_disk_info{medium="hdd"}
           description: |-
             For 25 min the disk has been near or outside the limit of its temperature. That shortens its life.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
             {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartDiskHot",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}}, heat alert cleared'
           runbook_url: /runbooks/SmartDiskHot
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}} is at {{$value}} °C. Check fans and dust'
-        expr: gjallarhorn:alert:value{alertname="SmartDiskHot"} and gjallarhorn:alert:lasted{alertname="SmartDiskHot"}
+        expr: gjallarhorn:alert:value{alertname="SmartDiskHot"} and gjallarhorn:alert:lasted
           >= 1500
         labels:
           alert_group: ""
@@ -3634,19 +3716,19 @@ spec:
           action: 'See the reason: `curl localhost:19134/explain/smart`. If the disk only
             sleeps, list it under `smart: wake:` in the configuration.'
           condition: smart_disk_state{state="failed"} or time() - smart_disk_read_timestamp_seconds
-            > 8 * 86400{{range printf `gjallarhorn:no_data{alertname="SmartReadingOld",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+            > 8 * 86400
           description: |-
             The health of this disk is unknown, and its other SMART alerts cannot fire.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}
             {{- range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartReadingOld",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}}
             in pool {{.}}{{end}}, old SMART data alert cleared'
           runbook_url: /runbooks/SmartReadingOld
           summary: '{{stripPort $labels.instance}}: no SMART data of disk ({{$labels.name}})
             for {{reReplaceAll " .*" "" (humanizeDuration $value)}}. Run curl localhost:19134/explain/smart'
-        expr: gjallarhorn:alert:value{alertname="SmartReadingOld"} and gjallarhorn:alert:lasted{alertname="SmartReadingOld"}
+        expr: gjallarhorn:alert:value{alertname="SmartReadingOld"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3657,18 +3739,18 @@ spec:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskLagging",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Check its cable, and look for resets: `dmesg -T | tail -50`. If it stays slow, replace it{{range query (printf `topk(1, zfs_disk_info{job=%q,instance=%q,pool=%q,vdev=%q})` $labels.job $labels.instance $labels.pool $labels.vdev)}}: {{with query (printf `zfs_disk_replacement_info{instance=%q,pool=%q,vdev=%q}` $labels.instance $labels.pool $labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`{{end}}{{end}}.
-          condition: zfs_vdev_slowdown_ratio >= 3{{range printf `gjallarhorn:no_data{alertname="ZfsDiskLagging",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: zfs_vdev_slowdown_ratio >= 3
           description: This disk keeps taking at least 3 times as long as the other disks
             of its vdev. It slows down the whole pool, and may be about to fail.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskLagging",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}},
             latency alert cleared'
           runbook_url: /runbooks/ZfsDiskLagging
           summary: '{{stripPort $labels.instance}}: disk ({{$labels.name}}) in pool {{$labels.pool}}
             is {{printf "%.0f" $value}} times slower than its neighbours'
-        expr: gjallarhorn:alert:value{alertname="ZfsDiskLagging"} and gjallarhorn:alert:lasted{alertname="ZfsDiskLagging"}
+        expr: gjallarhorn:alert:value{alertname="ZfsDiskLagging"} and gjallarhorn:alert:lasted
           >= 3000
         labels:
           alert_group: ""
@@ -3679,13 +3761,13 @@ spec:
           action: 'Reconnect the disks (cable, power, enclosure), then run `zpool clear
             {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`. Do not reboot before that:
             unsaved writes are still in memory.'
-          condition: zfs_pool_state{state="suspended"} == 1{{range printf `gjallarhorn:no_data{alertname="ZfsPoolSuspended",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: zfs_pool_state{state="suspended"} == 1
           description: |-
             Too many disks of {{$labels.pool}} failed at once. ZFS holds all writes until they are back, and programs that write to the pool hang. Data already on disk is safe.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolSuspended",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, SUSPENDED alert
             cleared'
           runbook_url: /runbooks/ZfsPoolSuspended
@@ -3701,14 +3783,13 @@ spec:
         annotations:
           action: 'See which disks are missing: `ls -l /dev/disk/by-id`. Reconnect them
             (cable, power), then run `zpool clear {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
-          condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1{{range printf
-            `gjallarhorn:no_data{alertname="ZfsPoolUnavailable",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: zfs_pool_state{state!~"online|degraded|suspended"} == 1
           description: |-
             {{$labels.pool}} has fewer disks than it needs, or its metadata is damaged. Nothing on it can be read until the disks are back.{{""}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{with query (printf `topk(12, zfs_disk_info{%s} and on (vdev) (zfs_vdev_damaged{%s} or zfs_vdev_errors_total{%s,type=~"read|write"} > 0))` $p $p $p)}} Failed: {{range $at, $disk:=sortByLabel "name" .}}{{if $at}}; {{end}}{{.Labels.name}}{{end}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolUnavailable",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, UNAVAILABLE alert
             cleared'
           runbook_url: /runbooks/ZfsPoolUnavailable
@@ -3724,18 +3805,18 @@ spec:
         annotations:
           action: Do not run `zpool` yet, it may hang too. Run `dmesg -T | tail -50`, then
             reseat or power-cycle the disk that is named there.
-          condition: zfs_pool_txg_syncing_seconds > 60{{range printf `gjallarhorn:no_data{alertname="ZfsPoolStalled",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: zfs_pool_txg_syncing_seconds > 60
           description: The disks of {{$labels.pool}} neither answer nor report an error,
             so `zpool status` still says ONLINE. Programs that write to the pool hang.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolStalled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, stuck write alert
             cleared'
           runbook_url: /runbooks/ZfsPoolStalled
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not responding,
             write stuck for {{humanizeDuration $value}}. Check cable and controller'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"} and gjallarhorn:alert:lasted{alertname="ZfsPoolStalled"}
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolStalled"} and gjallarhorn:alert:lasted
           >= 60
         labels:
           alert_group: ""
@@ -3745,19 +3826,19 @@ spec:
         annotations:
           action: 'See which pools can be imported: `zpool import`. Then run `zpool import
             {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
-          condition: zfs_pool_imported == 0{{range printf `gjallarhorn:no_data{alertname="ZfsPoolMissing",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: zfs_pool_imported == 0
           description: '{{$labels.pool}} was here before the last boot, or is named in the
             exporter''s configuration, and is not imported now.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolMissing",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, missing pool alert
             cleared'
           runbook_url: /runbooks/ZfsPoolMissing
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is not imported,
             its data is unavailable. Run zpool import {{reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool}}'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"} and gjallarhorn:alert:lasted{alertname="ZfsPoolMissing"}
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolMissing"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3767,12 +3848,12 @@ spec:
         annotations:
           action: 'If it was a mistake, see whether it can be imported: `zpool import`,
             for a destroyed pool `zpool import -D`.'
-          condition: time() - zfs_pool_removed_timestamp_seconds < 3600{{range printf `gjallarhorn:no_data{alertname="ZfsPoolRemoved",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: time() - zfs_pool_removed_timestamp_seconds < 3600
           description: '{{$labels.pool}} was in use and is not any more. It is no longer
             watched, and not missed after a reboot.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolRemoved",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, removed pool alert
             cleared'
           runbook_url: /runbooks/ZfsPoolRemoved
@@ -3788,13 +3869,13 @@ spec:
           action: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
-          condition: zfs_vdev_redundancy_remaining <= 0{{range printf `gjallarhorn:no_data{alertname="ZfsRedundancyExhausted",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: zfs_vdev_redundancy_remaining <= 0
           description: |-
             {{$below:=print $labels.vdev "/.*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}One vdev of {{$labels.pool}} has no redundancy left. If another of its disks fails, the whole pool is lost.{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsRedundancyExhausted",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, lost redundancy
             alert cleared'
           runbook_url: /runbooks/ZfsRedundancyExhausted
@@ -3811,19 +3892,19 @@ spec:
           action: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$pool:=reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{range $first}}{{$next:=query (printf `zfs_disk_next_step_info{%s,vdev=%q}` $p .Labels.vdev)}}{{if $next}}{{(first $next).Labels.action}}{{else if eq $step "wait"}}Let the resilver finish, and pull no disk until then. Its progress: `zpool status {{$pool}}`.{{else if eq $step "reconnect"}}Check cable and power of the disk ({{$name}}), then run `zpool clear {{$pool}}`. A new disk cannot be filled without it.{{else if eq $step "online"}}Run `zpool online {{$pool}} {{.Labels.guid}}`. If the disk ({{$name}}) is broken: `{{.Labels.replace}}`, where NEW is the new disk.{{else}}Replace the disk ({{$name}}): `{{.Labels.replace}}`, where NEW is the new disk. If only a cable was loose: `zpool {{if match "faulted|degraded" .Labels.state}}clear{{else}}online{{end}} {{$pool}} {{.Labels.guid}}`.{{end}}{{else}}See which disk failed and why: `zpool status {{$pool}}`. Replace it: `zpool replace {{$pool}} OLD NEW`. If a resilver is running, let it finish.{{end}}
-          condition: zfs_pool_state{state="degraded"} == 1{{range printf `gjallarhorn:no_data{alertname="ZfsPoolDegraded",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: zfs_pool_state{state="degraded"} == 1
           description: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$labels.pool}} still serves all its data, but with fewer sound disks than it was built with.{{if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)}} ZFS calls the disk ONLINE, but threw it out earlier or in another pool.{{end}}{{range $at, $disk:=$repairs}}{{if and (lt $at 4) (ne .Labels.state "online")}} {{if $at}}Next{{else}}Disk{{end}}: {{.Labels.name}} is {{if eq .Labels.step "import"}}renamed{{else}}{{reReplaceAll "removed|cant_open|closed" "gone" .Labels.state}}{{end}}{{if eq .Labels.step "spared"}}, a spare has its data{{end}} ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}).{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolDegraded",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, DEGRADED alert cleared'
           runbook_url: /runbooks/ZfsPoolDegraded
           summary: |-
             {{$below:=".*"}}{{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool -}}
             {{$repairs:=query (printf `sort(zfs_disk_info{%s} * on (vdev) group_left (step, state) topk by (vdev) (1, zfs_disk_repair_order{%s,vdev=~%q}))` $p $p $below)}}{{$first:=$repairs}}{{$step:=""}}{{$name:=""}}{{with $repairs}}{{$first = slice . 0 1}}{{$step = (first .).Labels.step}}{{$name = (first .).Labels.name}}{{end}}{{$lost:=query (printf `zfs_vdev_damaged{%s} == 1 unless on (vdev) zfs_vdev_info{%s,class="log"}` $p $p)}}{{$log:=query (printf `zfs_vdev_damaged{%s} == 1` $p)}}{{$spare:=query (printf `zfs_pool_spares{%s,state="inuse"} > 0` $p)}}{{$alone:=false}}{{if eq (len $repairs) 1}}{{$alone = ne (first $repairs).Labels.state "online"}}{{end}}{{stripPort $labels.instance}}: pool {{$labels.pool}}{{if gt (len $lost) 1}} lost {{len $lost}} disks{{$alone = false}}{{else if $lost}} lost a disk{{else if $log}} lost a log device{{else if $alone}} has a disk with {{range query (printf `sum(zfs_vdev_errors_total{%s,vdev=%q,type=~"read|write|checksum"}) > 1` $p (first $repairs).Labels.vdev)}}{{.Value}} {{end}}errors{{else if query (printf `zfs_pool_failed_disks{%s} and on () zfs_pool_state{%s,state="degraded"} == 0` $p $p)}} uses a failed disk{{$alone = eq (len $repairs) 1}}{{else}} DEGRADED{{end}}{{if $alone}} ({{$name}}){{end}}{{range query (printf `zfs_pool_redundancy_remaining{%s} >= 0` $p)}}, can lose {{.Value}} more{{end}}. {{if eq $step "replace"}}Replace {{if $alone}}it{{else}}{{$name}} first{{end}}{{else if eq $step "online"}}Bring {{if $alone}}it{{else}}{{$name}}{{end}} online{{else if eq $step "import"}}{{if $alone}}It{{else}}One{{end}} has a new name{{else if or (eq $step "wait") (query (printf `zfs_pool_condition{%s,condition=~"resilvering|rebuilding"} == 1` $p))}}{{if $spare}}Spare is resilvering{{else}}Resilvering{{end}}{{range query (printf `ceil(zfs_scan_remaining_seconds{%s,function="resilver"} / 60) < 100` $p)}}, {{.Value}} min left{{end}}{{range query (printf `ceil((zfs_scan_remaining_seconds{%s,function="resilver"} > 5940) / 3600)` $p)}}, {{.Value}} h left{{end}}{{else if $spare}}A spare has taken over{{else}}See zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted{alertname="ZfsPoolDegraded"}
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolDegraded"} and gjallarhorn:alert:lasted
           >= 15
         labels:
           alert_group: ""
@@ -3834,12 +3915,12 @@ spec:
           action: 'List the files as root: `zpool status -v {{reReplaceAll "^(.* .*)$" "''$1''"
             $labels.pool}}`. Restore each from a backup or a snapshot, then run `zpool scrub
             {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}`.'
-          condition: zfs_pool_data_errors > 0{{range printf `gjallarhorn:no_data{alertname="ZfsDataErrors",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: zfs_pool_data_errors > 0
           description: ZFS found data on {{$labels.pool}} that it could not repair from
             any copy. Reading it returns an error. All other data is fine.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDataErrors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, damaged files alert
             cleared'
           runbook_url: /runbooks/ZfsDataErrors
@@ -3856,14 +3937,13 @@ spec:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}`. If it was a cable: `zpool clear {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}} and `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`{{end}}. If it is the disk: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
-          condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0{{range printf
-            `gjallarhorn:no_data{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: zfs_vdev_errors_total{type=~"read|write|checksum"} > 0
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} has had read, write or checksum errors {{if query (printf `zfs_disk_earlier_errors{%s,vdev=%q}` $p $labels.vdev)}}that `zpool status` no longer shows{{else}}since the pool was imported or last cleared{{end}}. ZFS repaired what it could from the other disks.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDeviceErrors",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, errors alert cleared
@@ -3871,7 +3951,7 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDeviceErrors",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}} has {{$value}} {{if eq $value 1.0}}error{{else}}errors{{end}}. {{if $labels.state}}ZFS calls it DEGRADED{{else}}Check its cable and SMART{{end}}
-        expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted{alertname="ZfsDeviceErrors"}
+        expr: gjallarhorn:alert:value{alertname="ZfsDeviceErrors"} and gjallarhorn:alert:lasted
           >= 120
         labels:
           alert_group: ""
@@ -3882,13 +3962,13 @@ spec:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}Find the cause: `smartctl -a {{$path:="DISK"}}{{range $info}}{{if and .Labels.device .Labels.slot}}{{$path = print "/dev/disk/by-path/" .Labels.slot}}{{end}}{{end}}{{$path}}` and `dmesg -T | tail -50`. If it is the disk, replace it before it fails: {{range $info}}{{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}{{else}}`zpool replace {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}} OLD NEW`{{end}}.
-          condition: increase(zfs_vdev_slow_ios_total[1h]) > 0{{range printf `gjallarhorn:no_data{alertname="ZfsDiskSlow",alert_id=%q}`
-            $labels.alert_id|query}}; no data since {{toTime .Value}}{{end}}
+          condition: increase(zfs_vdev_slow_ios_total[1h]) > 0
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}The disk ({{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}){{else}}Disk {{$labels.disk}} ({{$labels.vdev}}){{end}} had {{$value}} slow {{if eq $value 1.0}}request{{else}}requests{{end}} within the last hour: it took over 30 seconds, or ZFS 2.4 stopped reading from it for a while. One slow disk slows down the whole pool.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDiskSlow",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="ZfsDiskSlow",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: disk {{range $info}}({{.Labels.name}}){{else}}{{reReplaceAll "^.{8,}(.{4})$" "…$1" (reReplaceAll "(_1|-0:0)?(-part[0-9]+)?$" "" $labels.disk)}}{{end}} in pool {{$labels.pool}}, slow disk alert cleared
@@ -3906,14 +3986,13 @@ spec:
           action: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{range $info}}Check its cable. If it does not come back: {{with query (printf `zfs_disk_replacement_info{%s,vdev=%q}` $p .Labels.vdev)}}{{(first .).Labels.steps}}{{else}}`{{.Labels.replace}}`, where NEW is the new disk{{end}}.{{else}}See what is wrong with it: `zpool status {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Remove it with `zpool remove`, then add a new one.{{end}}
-          condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}{{range
-            printf `gjallarhorn:no_data{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: zfs_vdev_state{state!="online"} == 1 and on (vdev) zfs_vdev_info{class=~"spare|cache"}
           description: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{if eq $labels.class "spare"}}When the next disk of {{$labels.pool}} fails, nothing takes its place.{{else}}The data of {{$labels.pool}} is safe, reading it may be slower.{{end}}{{range $info}} Disk: {{with .Labels.model}}{{.}}, {{end}}{{range query (printf `max(zfs_disk_size_bytes{%s,vdev=%q})` $p .Labels.vdev)}}{{reReplaceAll "([0-9.]+)" "$1 " (humanize .Value)}}B, {{end}}{{with .Labels.serial}}serial {{reReplaceAll `^(\w{7}[^0])0000[^0]\w{7}$` "$1" .}}{{else}}serial unknown{{end}}, guid {{.Labels.guid}}.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsSpareFailed",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}}, alert cleared
@@ -3921,7 +4000,7 @@ spec:
           summary: |-
             {{range printf `gjallarhorn:current{alertname="ZfsSpareFailed",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             {{$p:=printf "job=%q,instance=%q,pool=%q" $labels.job $labels.instance $labels.pool}}{{$info:=query (printf `topk(1, zfs_disk_info{%s,vdev=%q} or on () last_over_time(zfs_disk_info{%s,vdev=%q}[1h]))` $p $labels.vdev $p $labels.vdev)}}{{stripPort $labels.instance}}: {{$labels.class}} disk{{range $info}} ({{.Labels.name}}){{end}} of pool {{$labels.pool}} failed{{if eq $labels.class "spare"}}, it cannot take over{{end}}. Replace it
-        expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted{alertname="ZfsSpareFailed"}
+        expr: gjallarhorn:alert:value{alertname="ZfsSpareFailed"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""
@@ -3931,19 +4010,18 @@ spec:
         annotations:
           action: 'Look for a disk that is slow or resets: `dmesg -T | tail -50`, `zpool
             iostat -v {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}} 5`.'
-          condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0{{range
-            printf `gjallarhorn:no_data{alertname="ZfsResilverStalled",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: changes(zfs_scan_issued_bytes{function="resilver"}[15m]) == 0
           description: Until the resilver has finished, {{$labels.pool}} can lose fewer
             disks than it was built for.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsResilverStalled",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, stalled resilver
             alert cleared'
           runbook_url: /runbooks/ZfsResilverStalled
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} has not resilvered
             anything for 3 hours. Check dmesg -T'
-        expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted{alertname="ZfsResilverStalled"}
+        expr: gjallarhorn:alert:value{alertname="ZfsResilverStalled"} and gjallarhorn:alert:lasted
           >= 10800
         labels:
           alert_group: ""
@@ -3954,19 +4032,18 @@ spec:
           action: |-
             {{if query (printf `zfs_up{instance=%q} == 1 unless on (instance) zfs_pool_state{pool=%q}` $labels.instance $labels.pool) -}}
             Import the pool, run `zpool scrub -w {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`, and wait 20 seconds before you export it again.{{else}}Start one: `zpool scrub {{reReplaceAll "^(.* .*)$" "'$1'" $labels.pool}}`. Then find out why none ran: `systemctl list-timers 'zfs-scrub*'` and `cat /etc/cron.d/zfsutils-linux`.{{end}}
-          condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400{{range
-            printf `gjallarhorn:no_data{alertname="ZfsScrubOverdue",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: time() - zfs_pool_last_scrub_completed_timestamp_seconds >= 35 * 86400
           description: A scrub reads all data and repairs silent corruption while there
             is still a good copy.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsScrubOverdue",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, overdue scrub alert
             cleared'
           runbook_url: /runbooks/ZfsScrubOverdue
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} not scrubbed for
             {{$value}} days. Run zpool scrub {{reReplaceAll "^(.* .*)$" "''$1''" $labels.pool}}'
-        expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"} and gjallarhorn:alert:lasted{alertname="ZfsScrubOverdue"}
+        expr: gjallarhorn:alert:value{alertname="ZfsScrubOverdue"} and gjallarhorn:alert:lasted
           >= 3600
         labels:
           alert_group: ""
@@ -3976,18 +4053,17 @@ spec:
         annotations:
           action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
             .*)$" "''$1''" $labels.pool}}`. Delete the oldest snapshots first.'
-          condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90{{range
-            printf `gjallarhorn:no_data{alertname="ZfsPoolCapacity",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 90
           description: ZFS slows down above 90 %, and writes fail when the pool is full.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolCapacity",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, 90 % full alert
             cleared'
           runbook_url: /runbooks/ZfsPoolCapacity
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}}
             % full. Delete old snapshots or add disks'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"} and gjallarhorn:alert:lasted{alertname="ZfsPoolCapacity"}
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolCapacity"} and gjallarhorn:alert:lasted
           >= 900
         labels:
           alert_group: ""
@@ -3997,20 +4073,19 @@ spec:
         annotations:
           action: 'See what takes up the space: `zfs list -o space -r {{reReplaceAll "^(.*
             .*)$" "''$1''" $labels.pool}}`. Delete snapshots, or files that you can recreate.'
-          condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95{{range
-            printf `gjallarhorn:no_data{alertname="ZfsPoolFull",alert_id=%q}` $labels.alert_id|query}};
-            no data since {{toTime .Value}}{{end}}
+          condition: 100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes) >= 95
           description: The pool is full, or will be within 12 hours at this rate. Then every
             write fails with "no space left on device".
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsPoolFull",alert_id=%q})`
-            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id}}{{end}}'
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
           over: '{{stripPort $labels.instance}}: pool {{$labels.pool}}, almost full alert
             cleared'
           runbook_url: /runbooks/ZfsPoolFull
           summary: '{{stripPort $labels.instance}}: pool {{$labels.pool}} is {{$value}}
             % full, writes {{if eq $value 100.0}}fail{{else}}will soon fail{{end}}. Delete
             old snapshots now'
-        expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted{alertname="ZfsPoolFull"}
+        expr: gjallarhorn:alert:value{alertname="ZfsPoolFull"} and gjallarhorn:alert:lasted
           >= 300
         labels:
           alert_group: ""

@@ -35,7 +35,7 @@ const VALUES: [(&str, &str, Source); 26] = [
     (WITH_GUID, "OLD", Guid),
     // In `/dev/disk/by-id/DISK` it is a name, which the alert does not have.
     ("ZfsPoolDegraded ZfsRedundancyExhausted ZfsSpareFailed", "POOL DISK", Guid),
-    (UNCOVERED, "DATASET", Dataset),
+    ("BackupMissing BackupDataDropped", "DATASET", Dataset),
     (UNCOVERED, "NAMESPACE", Claim(0)),
     (UNCOVERED, "NAME", Claim(1)),
     ("BackupVerifyOverdue", "--target NAME", Label("target")),
