@@ -86,6 +86,9 @@ pub(super) struct Disk {
     pub(super) output: String,
     /// From the last reading that had the log of self-tests.
     pub(super) has_failed_test: bool,
+    /// From the last reading that had the attributes and their thresholds.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) has_failed_attribute: bool,
     pub(super) errors: BTreeMap<String, Growth>,
 }
 
@@ -157,6 +160,7 @@ impl Disk {
                 let malformed = |unread: Unread| failure(FailureKind::Malformed).because(unread);
                 let mut reading = parse::answer(&self.output).reading.map_err(malformed)?;
                 reading.problems.extend(self.has_failed_test.then_some(Problem::SelfTest));
+                reading.problems.extend(self.has_failed_attribute.then_some(Problem::Health));
                 // Sectors have not become readable because their log or table is missing.
                 let pending = self.errors.get(Errors::Pending.word()).map_or(0, Growth::count);
                 if pending > 0 && (self.is_scsi || reading.errors.is_empty()) {
@@ -186,6 +190,7 @@ impl Disk {
         let missing = self.errors.iter_mut().filter(|(kind, _)| reading.errors.keys().all(|read| read.word() != *kind));
         missing.for_each(|(_, growth)| growth.keep(now));
         self.has_failed_test = reading.has_failed_test.unwrap_or(self.has_failed_test);
+        self.has_failed_attribute = parse::has_failed_attribute(&output).unwrap_or(self.has_failed_attribute);
         (self.state, self.read, self.output) = (State::Read, Some(now), output);
     }
 }

@@ -26,11 +26,7 @@ const TEMPERATURES: [u8; 2] = [190, 194];
 
 pub(super) fn reading(output: &Output, status: &Status) -> Reading {
     let attributes = output.ata_smart_attributes.as_ref().map_or(&[][..], |all| &all.table);
-    let failed = attributes.iter().filter(|one| one.when_failed.as_deref() == Some("now"));
-    let problems = failed.filter_map(|one| match one.id {
-        id if TEMPERATURES.contains(&id) => Some(Problem::Temperature),
-        _ => (one.flags.prefailure || counts_defects(one)).then_some(Problem::Health),
-    });
+    let problems = attributes.iter().filter_map(problem);
     // For an SSD that it does not know, smartctl prints the names that these two have on hard disks.
     let is_unknown_ssd = output.rotation_rate == Some(0) && output.in_smartctl_database == Some(false);
     let counts = COUNTS.iter().filter(|(_, id, _)| !(is_unknown_ssd && [197, 198].contains(id)));
@@ -45,6 +41,23 @@ pub(super) fn reading(output: &Output, status: &Status) -> Reading {
         wear: wear::percent(output, attributes),
         ..Reading::default()
     }
+}
+
+fn problem(attribute: &Attribute) -> Option<Problem> {
+    if attribute.when_failed.as_deref() != Some("now") {
+        None
+    } else if TEMPERATURES.contains(&attribute.id) {
+        Some(Problem::Temperature)
+    } else {
+        (attribute.flags.prefailure || counts_defects(attribute)).then_some(Problem::Health)
+    }
+}
+
+/// Whether an attribute shows that the disk is failing; `None` if the attributes or their thresholds are missing.
+pub(super) fn has_failed_attribute(output: Output) -> Option<bool> {
+    let attributes = without_damaged_tables(output).ata_smart_attributes?.table;
+    let has_thresholds = attributes.iter().any(|one| one.when_failed.is_some());
+    has_thresholds.then(|| attributes.iter().any(|one| problem(one) == Some(Problem::Health)))
 }
 
 /// The count in an attribute. Its raw value can hold several numbers; smartctl prints the count first, as in `8 (0 2)`.

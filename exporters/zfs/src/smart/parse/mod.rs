@@ -150,6 +150,11 @@ pub fn answer(text: &str) -> Answer {
     }
 }
 
+/// Whether the same output has a failing attribute; `None` if it cannot show that.
+pub(super) fn has_failed_attribute(text: &str) -> Option<bool> {
+    ata::has_failed_attribute(output(text).ok()?)
+}
+
 impl From<Unread> for Answer {
     fn from(unread: Unread) -> Answer {
         Answer { serial: None, model: None, medium: None, is_scsi: false, reading: Err(unread) }

@@ -90,6 +90,26 @@ fn a_disk_that_cannot_be_read_has_a_state_and_no_numbers() {
 }
 
 #[test]
+fn a_failing_attribute_outlasts_a_reading_without_its_table() {
+    let (mut machine, mut failing) = (Machine::new(), hard_disk("A", 0));
+    failing["ata_smart_attributes"]["table"][0]["when_failed"] = json!("now");
+    machine.plug("sda", &failing);
+    machine.run(0);
+    for (damaged_table, is_failing) in [("Attribute Data", 1), ("Attribute Thresholds", 1), ("Self-Test Log", 0)] {
+        let mut output = hard_disk("A", 0);
+        output["smartctl_0019_u"] =
+            json!(format!("Warning! SMART {damaged_table} Structure error: invalid SMART checksum."));
+        machine.answers("sda", &output);
+        machine.run(DAY);
+        assert_eq!(
+            machine.samples("smart_disk_failing"),
+            [format!("{{serial=\"A\"}} {is_failing}")],
+            "{damaged_table}"
+        );
+    }
+}
+
+#[test]
 fn a_file_that_is_old_or_damaged_gives_no_numbers() {
     type Harm = fn(&mut Machine);
     let cases: [(Harm, &str); 6] = [
