@@ -1,5 +1,5 @@
 # Each verb is one script; `make help` lists them.
-.PHONY: help run demo test test-system prove bench lint package
+.PHONY: help run demo test test-system prove bench lint deb images sbom package
 
 help: ## this list
 	@sed -n 's/^\([a-z-]*\):.*## /\1	/p' Makefile | expand -t 14
@@ -25,5 +25,14 @@ bench: ## side by side with real peers; results in docs/performance.md
 lint: ## formatting, clippy, cargo-deny, ruff, mypy, shellcheck, actionlint
 	@scripts/lint.sh
 
-package: ## static programs, Debian packages and container images for amd64 and arm64, in dist (ARCH=arm64 for one)
+deb: ## static programs and Debian packages for amd64 and arm64, in dist (ARCH=arm64 for one)
+	@PARTS=deb scripts/package.sh $(ARCH)
+
+images: ## static programs and container images, in dist (ARCH as for deb)
+	@PARTS=images scripts/package.sh $(ARCH)
+
+sbom: ## the lists of dependencies, in dist
+	@PARTS=sbom scripts/package.sh
+
+package: ## deb, images and sbom
 	@scripts/package.sh $(ARCH)

@@ -31,32 +31,34 @@ put_gz() { # DESTINATION
   chmod 644 "$tree/$1"
 }
 
-# The path of a program that runs on this machine: one of those to be packed, or else one that is compiled for it.
+# Sets `program` to a command that runs on this machine: a program to be packed, the same under QEMU, or else one that is compiled for it.
 runnable() { # PACKAGE
-  local architecture program
-  for architecture in "${architectures[@]}"; do
-    program=$dist/${targets[$architecture]}/$1
-    if "$program" --version >/dev/null 2>&1; then echo "$program" && return; fi
+  local architecture runner
+  for runner in env qemu-{aarch64,x86_64}{-static,}; do
+    for architecture in "${architectures[@]}"; do
+      program=("$runner" "$dist/${targets[$architecture]}/$1")
+      if "${program[@]}" --version >/dev/null 2>&1; then return; fi
+    done
   done
   cargo build --locked --target-dir target -p gjallarhorn-exporter -p gjallarhorn-router
-  echo "target/debug/$1"
+  program=("target/debug/$1")
 }
 
 # Man page, completions, rules and dashboards are written by the program itself.
 generated() { # PACKAGE
   local program
-  program=$(runnable "$1")
+  runnable "$1"
   if [ "$1" = gjallarhorn-exporter ]; then
-    "$program" rules "$tree/usr/share/$1/rules" >/dev/null
-    "$program" dashboards "$tree/usr/share/$1/dashboards" >/dev/null
+    "${program[@]}" rules "$tree/usr/share/$1/rules" >/dev/null
+    "${program[@]}" dashboards "$tree/usr/share/$1/dashboards" >/dev/null
   else
-    "$program" alerts schema | install -D -m 644 /dev/stdin "$tree/usr/share/$1/alerts.schema.json"
+    "${program[@]}" alerts schema | install -D -m 644 /dev/stdin "$tree/usr/share/$1/alerts.schema.json"
   fi
-  "$program" schema | install -D -m 644 /dev/stdin "$tree/usr/share/$1/${1#gjallarhorn-}.schema.json"
-  "$program" man | put_gz "usr/share/man/man1/$1.1.gz"
-  "$program" completions bash | install -D -m 644 /dev/stdin "$tree/usr/share/bash-completion/completions/$1"
-  "$program" completions zsh | install -D -m 644 /dev/stdin "$tree/usr/share/zsh/vendor-completions/_$1"
-  "$program" completions fish | install -D -m 644 /dev/stdin "$tree/usr/share/fish/vendor_completions.d/$1.fish"
+  "${program[@]}" schema | install -D -m 644 /dev/stdin "$tree/usr/share/$1/${1#gjallarhorn-}.schema.json"
+  "${program[@]}" man | put_gz "usr/share/man/man1/$1.1.gz"
+  "${program[@]}" completions bash | install -D -m 644 /dev/stdin "$tree/usr/share/bash-completion/completions/$1"
+  "${program[@]}" completions zsh | install -D -m 644 /dev/stdin "$tree/usr/share/zsh/vendor-completions/_$1"
+  "${program[@]}" completions fish | install -D -m 644 /dev/stdin "$tree/usr/share/fish/vendor_completions.d/$1.fish"
 }
 
 documents() { # PACKAGE

@@ -100,6 +100,19 @@ def platform(image: Image, program: str, architecture: str, version: str) -> dic
     return manifest | {"platform": {"architecture": architecture, "os": "linux"}}
 
 
+def for_docker(image: Image, manifests: list[dict], name: str) -> bytes:
+    """Docker's classic image store reads only `manifest.json`, and a name has one architecture there. The first gets the plain name."""
+    def path(blob: dict) -> str:
+        return "blobs/" + blob["digest"].replace(":", "/")
+
+    entries: list[dict] = []
+    for listed in manifests:
+        manifest = json.loads(image.files[path(listed)])
+        names = [f"{name}-{listed['platform']['architecture']}", *([] if entries else [name])]
+        entries.append({"Config": path(manifest["config"]), "RepoTags": names, "Layers": [path(layer) for layer in manifest["layers"]]})
+    return json.dumps(entries).encode()
+
+
 def write(program: str, architectures: list[str], version: str, time: int) -> None:
     image = Image(time)
     manifests = [platform(image, program, architecture, version) for architecture in architectures]
@@ -107,6 +120,7 @@ def write(program: str, architectures: list[str], version: str, time: int) -> No
     # containerd, and so `microk8s images import`, takes the name of an image from its own annotation.
     index["annotations"] = {"org.opencontainers.image.ref.name": version, "io.containerd.image.name": f"{REGISTRY}/{program}:{version}"}
     image.files["index.json"] = json.dumps({"schemaVersion": 2, "mediaType": INDEX, "manifests": [index]}).encode()
+    image.files["manifest.json"] = for_docker(image, manifests, f"{REGISTRY}/{program}:{version}")
     image.files["oci-layout"] = b'{"imageLayoutVersion": "1.0.0"}'
     path = TOP / "dist" / f"{program}_{version}.oci.tar"
     path.write_bytes(image.tar([(name, 0o644, 0, content) for name, content in sorted(image.files.items())]))

@@ -202,7 +202,8 @@ needs=./.git step 'cargo install' cargo_install
 step 'packages' packages
 needs='dist/*_amd64.deb' step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
 needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
-needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/)'
+needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/) - test(compose::)'
+needs='dist/*_amd64.deb dist/*.oci.tar' step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
 needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out.

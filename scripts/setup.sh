@@ -14,6 +14,7 @@
 #   arm64   compile and link for arm64, and run the programs under qemu's user emulation
 #   fuzz    the C++ compiler for libFuzzer
 #   package Python, to download the C compiler and linker for static builds into the cache
+#   emulator  QEMU's user emulation, to run the static programs of the other architecture
 #   prove   lintian, git, curl, nftables
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
@@ -48,6 +49,7 @@ needs() {
       printf '%s\n' 'aarch64-linux-gnu-gcc gcc-aarch64-linux-gnu' '/usr/aarch64-linux-gnu/include/stdlib.h libc6-dev-arm64-cross' \
         'qemu-aarch64-static qemu-user-static'
       ;;
+    emulator) echo 'qemu-aarch64-static qemu-user-static' ;;
     fuzz) echo 'g++ g++' ;;
     package)
       printf '%s\n' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' 'dpkg-deb dpkg'

@@ -27,8 +27,9 @@ build() { # TARGET
   local target=$1 program
   say "== $target"
   mkdir -p "dist/$target"
+  # One call, so that both programs get the same features of the crates that they share, and these are compiled once.
+  PATH=$zig/bin:$PATH cargo zigbuild --locked --release --target "$target" -p gjallarhorn-exporter -p gjallarhorn-router
   for program in gjallarhorn-exporter gjallarhorn-router; do
-    PATH=$zig/bin:$PATH cargo zigbuild --locked --release --target "$target" -p "$program"
     cp "target/$target/release/$program" "dist/$target/$program"
     is_static "dist/$target/$program"
     printf '%-30s %-22s %10d bytes\n' "$target" "$program" "$(stat -c %s "dist/$target/$program")"

@@ -32,6 +32,7 @@ answers() { http "$1" "$2" 2>/dev/null | head -n1 | grep -q ' 200'; } # PORT PAT
 
 ready() { # NAME PORT PATH
   local until=$((SECONDS + 60))
+  say "Waiting for $1 on port $2. Its log is $state/$1.log."
   until answers "$2" "$3"; do
     alive "$1" || broken "$1"
     [ $SECONDS -lt $until ] || broken "$1"
