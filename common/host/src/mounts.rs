@@ -27,6 +27,37 @@ pub fn parse(mountinfo: &[u8]) -> Vec<Mount> {
     mountinfo.split(|byte| *byte == b'\n').filter_map(mount).collect()
 }
 
+/// A mount, and what the kernel says about its file system.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Entry {
+    /// The mount.
+    pub mount: Mount,
+    /// The major and minor number of its device.
+    pub device: (u32, u32),
+    options: String,
+}
+
+impl Entry {
+    /// Whether the file system has this option. The options of the mount do not count: a sandbox makes every mount `ro`.
+    #[must_use]
+    pub fn has_option(&self, option: &str) -> bool {
+        self.options.split(',').any(|found| found == option)
+    }
+}
+
+/// As [`parse`], with device numbers and options.
+#[must_use]
+pub fn entries(mountinfo: &[u8]) -> Vec<Entry> {
+    let entry = |line: &[u8]| {
+        let mut fields = line.split(|byte| *byte == b' ');
+        let (major, minor) = std::str::from_utf8(fields.nth(2)?).ok()?.split_once(':')?;
+        let options = String::from_utf8_lossy(fields.next_back()?).into_owned();
+        Some(Entry { mount: parse(line).pop()?, device: (major.parse().ok()?, minor.parse().ok()?), options })
+    };
+    mountinfo.split(|byte| *byte == b'\n').filter_map(entry).collect()
+}
+
 /// Where the whole file system with this device number, such as `8:2`, is mounted. Of several mount points, the shortest.
 #[must_use]
 pub fn point_of(mountinfo: &[u8], number: &[u8]) -> Option<String> {

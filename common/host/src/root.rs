@@ -63,6 +63,12 @@ impl Root {
         self.is_own
     }
 
+    /// The path of the list of mounts. A service cannot see the first process, and a container has other mounts than its host.
+    #[must_use]
+    pub fn mountinfo(&self) -> &'static str {
+        if self.is_own { "proc/self/mountinfo" } else { "proc/1/mountinfo" }
+    }
+
     /// Reads a whole file.
     ///
     /// # Errors

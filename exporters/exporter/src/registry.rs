@@ -64,6 +64,7 @@ roles! {
     backup: gjallarhorn_role_backup::exporter::BackupExporter,
     house: gjallarhorn_role_house::exporter::HouseExporter,
     smart: gjallarhorn_role_zfs::smart::exporter::SmartExporter,
+    host: gjallarhorn_role_node::host::exporter::HostExporter,
 }
 
 /// A role with its place in the configuration file.

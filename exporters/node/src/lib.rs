@@ -8,6 +8,7 @@
 //! - [`swap_causes`]: which service or file turns on a swap device. [`activations`]: how often swap was turned on.
 //! - [`observe`]: pure functions that make checks and samples. If a value is unknown, there is no sample.
 //! - [`record`]: a recording for `--root`, without secrets.
+//! - [`host`]: a second role, with the file systems, memory, load and network of the same host.
 //!
 //! Alerts and their texts are in `rules/`.
 
@@ -16,6 +17,7 @@ pub mod config;
 mod explain;
 pub mod exporter;
 pub mod families;
+pub mod host;
 pub mod labels;
 pub mod observe;
 pub mod parse;

@@ -49,8 +49,7 @@ pub fn devices(root: &Root) -> Result<Vec<String>, Failure> {
 
 /// Each device with its mount point, as far as that can be read. Without it, an alert knows the file system by its device.
 pub(crate) fn mount_points<'a>(root: &Root, filesystems: &'a [Filesystem]) -> Vec<(&'a str, String)> {
-    let file = if root.is_own() { "proc/self/mountinfo" } else { "proc/1/mountinfo" };
-    let Ok(mountinfo) = root.read(file, MOUNTS_LIMIT) else { return Vec::new() };
+    let Ok(mountinfo) = root.read(root.mountinfo(), MOUNTS_LIMIT) else { return Vec::new() };
     let with_point = |filesystem: &'a Filesystem| {
         let number = root.read(&format!("sys/class/block/{}/dev", filesystem.device), LIMIT_BYTES).ok()?;
         Some((filesystem.device.as_str(), mounts::point_of(&mountinfo, number.trim_ascii())?))

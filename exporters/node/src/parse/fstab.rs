@@ -1,4 +1,6 @@
-//! `/etc/fstab`: the lines that turn swap on at boot. Format: fstab(5).
+//! `/etc/fstab`: the lines that turn swap on at boot, and which file systems should be writable. Format: fstab(5).
+
+use std::path::Path;
 
 use gjallarhorn_host::octal;
 
@@ -25,6 +27,18 @@ fn swap(line: &[u8]) -> Option<String> {
     let form = fields.next()?;
     let mut options = fields.next().unwrap_or_default().split(|byte| *byte == b',');
     (form == b"swap" && !options.any(|option| option == b"noauto")).then(|| octal::unescape(what))
+}
+
+/// Whether the file system at a mount point should be writable; `None` if no line has it.
+#[must_use]
+pub fn is_writable(bytes: &[u8], point: &str) -> Option<bool> {
+    bytes.split(|byte| *byte == b'\n').find_map(|line| {
+        let mut fields = line.split(u8::is_ascii_whitespace).filter(|field| !field.is_empty());
+        if fields.next()?.starts_with(b"#") || Path::new(&octal::unescape(fields.next()?)) != Path::new(point) {
+            return None;
+        }
+        Some(!fields.nth(1).unwrap_or_default().split(|byte| *byte == b',').any(|option| option == b"ro"))
+    })
 }
 
 /// The device in the first field. A tag such as `UUID=…` becomes the path of the link that udev creates for it.

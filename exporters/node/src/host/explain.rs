@@ -1,0 +1,53 @@
+//! The text of `explain host`.
+
+use std::fmt::Write as _;
+
+use gjallarhorn_service::Timestamp;
+use gjallarhorn_service::health::SourceReport;
+use gjallarhorn_service::text::{ago, bytes};
+
+use super::exporter::Readings;
+use super::filesystems::{Filesystem, Part};
+use super::network::Card;
+
+pub(super) fn text(readings: &Readings, health: &[SourceReport], now: Timestamp) -> String {
+    let mut out = String::new();
+    let mut section = |title: &str, taken: Timestamp, rows: Vec<(&str, String)>| {
+        if !rows.is_empty() {
+            let _ = writeln!(out, "\n{title} (read {})", ago(now.since(taken)));
+        }
+        for (name, text) in rows {
+            let _ = writeln!(out, "  {:<20} {text}", name.escape_debug().to_string());
+        }
+    };
+    for (part, (taken, filesystems)) in &readings.filesystems {
+        let title = if *part == Part::System { "System disk" } else { "Other disks" };
+        section(title, *taken, filesystems.all.iter().map(filesystem).collect());
+    }
+    if let Some((taken, kernel)) = &readings.kernel {
+        let memory = format!("{} of {} free", bytes(kernel.usable), bytes(kernel.memory));
+        let cpus = kernel.cpus.map(|cpus| format!(" (CPUs: {cpus})")).unwrap_or_default();
+        section("Memory and load", *taken, vec![("memory", memory), ("load", format!("{:.2}{cpus}", kernel.load))]);
+    }
+    if let Some((taken, cards)) = &readings.cards {
+        section("Network", *taken, cards.iter().map(card).collect());
+    }
+    for row in health.iter().filter(|row| !row.error.is_empty()) {
+        let _ = write!(out, "\nCannot read {}:\n  {}\n", row.source, row.error);
+    }
+    out.trim_start().to_owned()
+}
+
+fn filesystem(filesystem: &Filesystem) -> (&str, String) {
+    let space = match filesystem.space {
+        Some(space) => format!("{} of {} free", bytes(space.available), bytes(space.size)),
+        None => "space NOT WATCHED: the exporter cannot measure this directory".to_owned(),
+    };
+    let state = if filesystem.became_read_only == Some(true) { ", HAS BECOME READ-ONLY" } else { "" };
+    (&filesystem.entry.mount.point, space + state)
+}
+
+fn card(card: &Card) -> (&str, String) {
+    let speed = card.megabits.map(|megabits| format!(", {megabits} Mbit/s")).unwrap_or_default();
+    (&card.name, format!("{} received, {} sent{speed}", bytes(card.received), bytes(card.sent)))
+}

@@ -1,0 +1,124 @@
+//! The interface of the role for the program. `exporters/exporter/src/registry.rs` lists [`HostExporter`].
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use gjallarhorn_host::root::Root;
+use gjallarhorn_metrics::Definition;
+use gjallarhorn_service::exporter::Exporter;
+use gjallarhorn_service::health::Health;
+use gjallarhorn_service::results::Results;
+use gjallarhorn_service::role::{Poll, Role};
+use gjallarhorn_service::{Failure, Timestamp, lock};
+use schemars::JsonSchema;
+use serde::Deserialize;
+
+use super::explain;
+use super::families::TABLE;
+use super::filesystems::{self, Filesystems, Part};
+use super::kernel::{self, Kernel};
+use super::network::{self, Card};
+
+const KERNEL: &str = "kernel";
+const NETWORK: &str = "network";
+const INTERVAL: Duration = Duration::from_secs(30);
+
+/// The role `host`, for the list of roles.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct HostExporter;
+
+/// The host role has no settings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct HostConfig {}
+
+impl Exporter for HostExporter {
+    type Config = HostConfig;
+
+    const ABOUT: &str = "Space of file systems, memory, load and network traffic.";
+    const PORT: u16 = 19141;
+    const TABLE: &[&Definition] = TABLE;
+    const RULES: &str = include_str!("../../../../rules/essential/hosts.yaml");
+
+    fn look(_config: &HostConfig, root: &Path) -> Result<String, Failure> {
+        kernel::load(&Root::new(root)).map(|_| "file systems, memory, load and network".to_owned())
+    }
+
+    /// Creates the role. It keeps no data over a restart.
+    fn build(_config: &HostConfig, root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
+        Ok(Arc::new(Host::new(root, health)))
+    }
+}
+
+pub(super) struct Host {
+    root: Root,
+    results: Results,
+    readings: Mutex<Readings>,
+}
+
+/// The last reading of each source that succeeded.
+#[derive(Default)]
+pub(super) struct Readings {
+    pub(super) kernel: Option<(Timestamp, Kernel)>,
+    pub(super) cards: Option<(Timestamp, Vec<Card>)>,
+    pub(super) filesystems: BTreeMap<Part, (Timestamp, Filesystems)>,
+}
+
+impl Host {
+    pub(super) fn new(root: &Path, health: &Health) -> Host {
+        Host { root: Root::new(root), results: Results::new("host", health), readings: Mutex::default() }
+    }
+
+    fn read_kernel(&self, now: Timestamp) -> Result<(), Failure> {
+        let kernel = kernel::read(&self.root)?;
+        self.results.put(KERNEL, "", now, kernel.samples());
+        lock(&self.readings).kernel = Some((now, kernel));
+        Ok(())
+    }
+
+    fn read_network(&self, now: Timestamp) -> Result<(), Failure> {
+        let cards = network::read(&self.root)?;
+        self.results.put(NETWORK, "", now, network::samples(&cards));
+        lock(&self.readings).cards = Some((now, cards));
+        Ok(())
+    }
+
+    fn read_filesystems(&self, part: Part, now: Timestamp) -> Result<(), Failure> {
+        let before = lock(&self.readings).filesystems.get(&part).map(|(_, before)| before.clone());
+        let (found, failure) = filesystems::read(&self.root, part, &before.unwrap_or_default())?;
+        self.results.put(part.source(), "", now, found.samples());
+        lock(&self.readings).filesystems.insert(part, (now, found));
+        failure.map_or(Ok(()), Err)
+    }
+}
+
+impl Role for Host {
+    fn table(&self) -> &'static [&'static Definition] {
+        TABLE
+    }
+
+    fn results(&self) -> &Results {
+        &self.results
+    }
+
+    fn polls(self: Arc<Self>) -> Vec<Poll> {
+        let poll = |source, read: fn(&Host, Timestamp) -> Result<(), Failure>| {
+            let host = Arc::clone(&self);
+            Poll::every(INTERVAL, source, move |now| read(&host, now))
+        };
+        vec![
+            poll(KERNEL, Host::read_kernel),
+            poll(NETWORK, Host::read_network),
+            poll(Part::System.source(), |host, now| host.read_filesystems(Part::System, now)),
+            poll(Part::Others.source(), |host, now| host.read_filesystems(Part::Others, now)),
+        ]
+    }
+
+    fn explain(&self, now: Timestamp) -> String {
+        explain::text(&lock(&self.readings), &self.results.health(now), now)
+    }
+}

@@ -1,0 +1,43 @@
+//! The metrics of the host role: name, help, type, unit and labels of every metric.
+
+use gjallarhorn_metrics::families;
+
+families! {
+    /// Always 1. The kernel's hostname, by which the rules find a node_exporter on the same host.
+    pub(crate) NAME = gauge "host_name_info" None [nodename];
+    /// Time since the boot.
+    pub(crate) UPTIME = gauge "host_boot_age_seconds" Seconds [];
+    /// The memory that the kernel manages.
+    pub(crate) MEMORY_SIZE = gauge "host_memory_size_bytes" Bytes [];
+    /// The memory that programs can still get: `MemAvailable`, and the part of ZFS' cache (ARC) above its minimum size.
+    pub(crate) MEMORY_USABLE = gauge "host_memory_usable_bytes" Bytes [];
+    /// Processes that the kernel has killed since the boot, because the host or their container had no memory left.
+    pub(crate) OOM_KILLS = counter "host_oom_kills_total" None [];
+    /// The load average of five minutes: processes that run, or wait for a CPU or a disk.
+    pub(crate) LOAD = gauge "host_load" None [];
+    /// CPUs that are online.
+    pub(crate) CPUS = gauge "host_cpus" None [];
+
+    /// Always 1. The type of the file system at `/`. If it is ZFS, its space is that of its pool.
+    pub(crate) ROOT = gauge "host_root_filesystem_info" None [fstype];
+    /// The size of a local file system. One with several mount points is listed once.
+    pub(crate) SIZE = gauge "host_filesystem_size_bytes" Bytes [device, fstype, mountpoint];
+    /// The space that users other than root can still write to.
+    pub(crate) AVAILABLE = gauge "host_filesystem_avail_bytes" Bytes [device, fstype, mountpoint];
+    /// The inodes of a file system. No sample if it has no limit.
+    pub(crate) INODES = gauge "host_filesystem_files" None [device, fstype, mountpoint];
+    /// The inodes that are not used.
+    pub(crate) INODES_FREE = gauge "host_filesystem_files_free" None [device, fstype, mountpoint];
+    /// Whether a file system is read-only although it should be writable (1), or not (0). No sample if it has been read-only since
+    /// the exporter first saw it, and `/etc/fstab` does not list it.
+    pub(crate) BECAME_READ_ONLY = gauge "host_filesystem_became_readonly" None [device, fstype, mountpoint];
+
+    /// Always 1. A network card and its hardware address.
+    pub(crate) CARD = gauge "host_network_info" None [device, address];
+    /// What a network card has received.
+    pub(crate) RECEIVED = counter "host_network_received_bytes_total" Bytes [device];
+    /// What a network card has sent.
+    pub(crate) SENT = counter "host_network_sent_bytes_total" Bytes [device];
+    /// The speed of a link, per second. No sample if the link is down, or its driver reports none.
+    pub(crate) SPEED = gauge "host_network_speed_bytes" Bytes [device];
+}

@@ -1,0 +1,132 @@
+use std::os::unix::fs::MetadataExt as _;
+
+use gjallarhorn_host::{mounts, testing};
+use gjallarhorn_service::Timestamp;
+use gjallarhorn_service::health::Health;
+use gjallarhorn_service::testing::Stage;
+use nix::sys::stat::{major, minor};
+use proptest::prelude::*;
+
+use super::exporter::Host;
+use super::parse;
+
+struct Machine {
+    root: tempfile::TempDir,
+    stage: Stage<Host>,
+}
+
+impl Machine {
+    fn new() -> Machine {
+        let root = tempfile::tempdir().unwrap();
+        Machine { stage: Stage::new(Host::new(root.path(), &Health::new("test"))), root }
+    }
+
+    /// Writes files, reads the machine, and returns the samples whose names begin with `start`, without it.
+    fn samples(&self, files: &[(&str, &str)], start: &str) -> Vec<String> {
+        for (path, text) in files {
+            testing::put(self.root.path(), path, text).unwrap();
+        }
+        let now = Timestamp::now();
+        self.stage.rounds(now);
+        self.stage.page(now).lines().filter_map(|line| line.strip_prefix(start)).map(str::to_owned).collect()
+    }
+}
+
+const KERNEL: [(&str, &str); 5] = [
+    ("proc/loadavg", "0.10 1.50 0.30 1/200 4000\n"),
+    ("proc/uptime", "350.25 1200.00\n"),
+    ("proc/sys/kernel/hostname", "odin\n"),
+    ("proc/meminfo", "MemTotal:  64 kB\nMemFree:  1 kB\nMemAvailable:  2 kB\n"),
+    ("sys/devices/system/cpu/online", "0-3,8\n"),
+];
+const ARC: &str = "proc/spl/kstat/zfs/arcstats";
+
+#[test]
+fn the_arc_above_its_minimum_is_free_memory() {
+    let machine = Machine::new();
+    assert_eq!(machine.samples(&KERNEL, "host_memory_"), ["size_bytes 65536", "usable_bytes 2048"]);
+    let arc = "name  type data\nc_min  4  2000\nl2_size  4  7\nsize  4  52000\n";
+    assert_eq!(machine.samples(&[(ARC, arc)], "host_memory_usable_bytes "), ["52048"]);
+    assert_eq!([machine.samples(&[], "host_load "), machine.samples(&[], "host_cpus ")], [["1.5"], ["5"]]);
+
+    let damaged = Machine::new();
+    assert_eq!(damaged.samples(&[&KERNEL[..], &[(ARC, "size 4")]].concat(), "host_memory_"), [""; 0]);
+    assert_eq!(damaged.stage.state_of("kernel", ""), Some("malformed"));
+}
+
+#[test]
+fn each_local_file_system_is_asked_once_and_never_through_a_server() {
+    let mounts = mounts::entries(
+        b"1 0 179:2 /var/lib/private/x /var/lib/x rw - ext4 /dev/root rw
+2 0 179:2 / / ro - ext4 /dev/root rw
+3 2 0:50 / /mnt/nas rw - nfs4 odin:/tank rw
+4 3 7:1 / /mnt/nas/image rw - ext4 /dev/loop1 rw
+5 2 8:1 / /mnt/nas2 rw - xfs /dev/sda1 rw
+6 2 0:51 / /tank rw - zfs tank rw
+7 6 8:17 / /tank/ssd rw - ext4 /dev/sdb1 rw
+8 2 8:17 /microk8s /var/snap/microk8s rw - ext4 /dev/sdb1 rw
+9 8 8:32 / /var/snap/microk8s/common/var/lib/kubelet/pods/a rw - ext4 /dev/sdc rw
+10 2 0:52 / /usb rw - autofs systemd-1 rw,fd=5,timeout=600
+11 10 8:49 / /usb rw - ext4 /dev/sdd1 rw
+12 2 8:65 / /covered rw - ext4 /dev/sde1 rw
+13 12 0:53 / /covered rw - fuse.sshfs odin: rw
+14 2 7:2 / /snap/core/1 ro - squashfs /dev/loop2 ro",
+    );
+    let points: Vec<&str> = parse::local(&mounts).iter().map(|entry| entry.mount.point.as_str()).collect();
+    assert_eq!(points, ["/mnt/nas2", "/var/snap/microk8s", "/"]);
+}
+
+#[test]
+fn a_directory_of_another_file_system_gives_no_space() {
+    let machine = Machine::new();
+    let device = machine.root.path().metadata().unwrap().dev();
+    let (major, minor) = (major(device), minor(device));
+    let mounts = format!("1 0 {major}:{minor} / / rw - ext4 /dev/a rw\n2 1 4000:1 / /proc rw - ext4 /dev/b rw\n");
+    let sizes = machine.samples(&[("proc/1/mountinfo", &mounts)], "host_filesystem_size_bytes");
+    assert!(matches!(&sizes[..], [one] if one.contains("/dev/a")), "{sizes:?}");
+}
+
+#[test]
+fn only_a_file_system_that_should_be_writable_becomes_read_only() {
+    for (fstab, options, expected) in [
+        ("", &["rw"][..], Some('0')),
+        ("", &["ro"], None),
+        ("", &["rw", "ro", "ro"], Some('1')),
+        ("", &["rw", "ro", "rw"], Some('0')),
+        ("", &["rw,errors=remount-ro,emergency_ro"], Some('1')),
+        ("UUID=1 /my\\040data/ ext4 errors=remount-ro 0 2", &["ro"], Some('1')),
+        ("UUID=1 /my\\040data ext4 defaults,ro 0 2", &["rw", "ro"], Some('0')),
+        ("#UUID=1 /my\\040data ext4 defaults 0 2", &["ro"], None),
+    ] {
+        let (machine, mut samples) = (Machine::new(), Vec::new());
+        for options in options {
+            // In the service, every mount is read-only.
+            let mounts = format!("1 0 8:1 / /my\\040data ro - ext4 /dev/sda1 {options}\n");
+            samples = machine.samples(&[("etc/fstab", fstab), ("proc/1/mountinfo", &mounts)], "host_filesystem_became");
+        }
+        assert_eq!(samples.concat().chars().last(), expected, "{fstab} {options:?}");
+    }
+}
+
+#[test]
+fn only_cards_are_counted_and_a_link_that_is_down_has_no_speed() {
+    let machine = Machine::new();
+    for (name, file, speed) in [("eno1", "device", "1000"), ("eno2", "device", "-1"), ("cali12", "type", "10000")] {
+        for (file, text) in
+            [(file, ""), ("speed", speed), ("statistics/rx_bytes", "7\n"), ("statistics/tx_bytes", "9\n")]
+        {
+            testing::put(machine.root.path(), &format!("sys/class/net/{name}/{file}"), text).unwrap();
+        }
+    }
+    assert_eq!(machine.samples(&[], "host_network_speed_bytes"), ["{device=\"eno1\"} 125000000"]);
+    assert_eq!(machine.samples(&[], "host_network_sent_bytes_total"), ["{device=\"eno1\"} 9", "{device=\"eno2\"} 9"]);
+}
+
+proptest! {
+    #[test]
+    fn no_text_gives_an_impossible_number(text in "([0-9]{1,22}|[-, .\n]|inf|NaN|MemTotal: |MemAvailable: ){0,8}") {
+        prop_assert!(parse::decimal(&text, 0).is_none_or(|value| (0.0..f64::INFINITY).contains(&value)));
+        prop_assert_ne!(parse::cpus(&text), Some(0));
+        prop_assert!(parse::memory(&text).is_none_or(|(total, _)| total % 1024 == 0));
+    }
+}
