@@ -85,10 +85,26 @@ families:
     from: node_exporter
     version: 1.5.0
     labels: {job: any, instance: any, device: any}
+  - name: node_network_receive_bytes_total
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any, device: any}
+  - name: node_network_transmit_bytes_total
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any, device: any}
   - name: node_network_info
     from: node_exporter
     version: 1.5.0
     labels: {job: any, instance: any, device: any, address: any}
+  - name: node_load5
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any}
+  - name: node_uname_info
+    from: node_exporter
+    version: 1.5.0
+    labels: {job: any, instance: any, nodename: any}
   - name: node_nvme_info
     from: node_exporter
     version: 1.5.0
@@ -158,6 +174,10 @@ families:
 
   # Kubernetes. Each state is a series with the value 0 or 1
   - name: kube_cronjob_spec_suspend
+    from: kube-state-metrics
+    version: 2.20.0
+    labels: {job: any, instance: any, namespace: any, cronjob: any}
+  - name: kube_cronjob_status_active
     from: kube-state-metrics
     version: 2.20.0
     labels: {job: any, instance: any, namespace: any, cronjob: any}

@@ -202,6 +202,10 @@ inhibit_rules:
   - source_matchers: [alertname="PrometheusNotStoring", severity="critical"]
     target_matchers: [alertname=~"ExporterDown|RouterDown"]
     equal: [instance]
+  # ext4 stops writing after an error. The two alerts have different names for the file system.
+  - source_matchers: [alertname="DiskErrors"]
+    target_matchers: [alertname="HostDiskReadOnly"]
+    equal: [instance]
   # A full disk or memory explains what stops because of it.
   - source_matchers: [alertname="HostDiskFull"]
     target_matchers: [alertname="HostDiskFilling"]

@@ -12,41 +12,41 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup
       alert_state: open
   - record: gjallarhorn:held
     expr: |-
-      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
       or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup"}
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:open)
+      0*gjallarhorn:held{alert_group=~"gjallarhorn-backup"}
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:term:left_out
-    expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"} or gjallarhorn_series_dropped{role="backup"} > 0 unless on(job,instance) backup_left_out_targets)
+    expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"} > 0 unless on(job,instance) backup_left_out_targets)
   - record: gjallarhorn:term:read
-    expr: (label_replace(gjallarhorn_source_up{role="backup"} == 1,"target","$1","item","(.+)") unless on(job,instance) gjallarhorn:term:left_out)
+    expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance) gjallarhorn:term:left_out)
   - record: gjallarhorn:term:unscheduled
     expr: (backup_last_success_timestamp_seconds and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_deadline_timestamp_seconds)
   - record: gjallarhorn:term:told_as_missing
-    expr: (label_replace(label_join((backup_last_success_timestamp_seconds == 0) * on(job,instance,target) group_left(location) topk by(job,instance,target) (1,backup_target_info{kind="zfs"}) and on(job,instance,target) backup_last_success_timestamp_seconds > 0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?") and on(job,instance,data) backup_data_state{type="dataset",state=~"none|new|scratch"} == 1)
+    expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location) topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target) backup_last_success_timestamp_seconds > 0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and on(job,instance,data) backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - (backup_last_success_timestamp_seconds > 0)
+      label_join(time() -(backup_last_success_timestamp_seconds > 0)
       and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
-      unless on(job,instance,target,item) backup_paused == 1
-      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupOverdue"}
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
-      unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupOverdue"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0
+      unless on(job,instance,target,item) backup_paused==1
+      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}
+      and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
+      unless on(job,instance,target,item) backup_paused==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
     labels:
       alert_group: gjallarhorn-backup
@@ -55,56 +55,56 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(time() - backup_first_seen_timestamp_seconds
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
+      and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds
-      unless on(job,instance,target,item) backup_paused == 1
-      and on(job,instance,target,item) backup_lost_total == 0
+      unless on(job,instance,target,item) backup_paused==1
+      and on(job,instance,target,item) backup_lost_total==0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
       unless on(job,instance,target,item) gjallarhorn:term:told_as_missing
-      or on(job,instance,target,item) (time() - backup_first_seen_timestamp_seconds
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
+      or on(job,instance,target,item)(time() - backup_first_seen_timestamp_seconds
+      and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
       and on(job,instance,target,item) backup_deadline_timestamp_seconds
-      unless on(job,instance,target,item) backup_paused == 1
-      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
+      unless on(job,instance,target,item) backup_paused==1
+      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupNeverSucceeded
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((backup_last_files == 0 or backup_last_size_bytes == 0)
-      and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1
-      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupEmpty"}
-      and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupEmpty"} and on(job,instance,target,item) ((backup_last_files or backup_last_size_bytes)
-      and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1)
+      label_join((backup_last_files==0 or backup_last_size_bytes==0)
+      and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1
+      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}
+      and on(job,instance,target,item) backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)
+      and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupEmpty
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_last_result{result=~"partial|failed"} == 1,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupIncomplete"} and on(job,instance,target,item) (backup_last_result)
+      label_join(backup_last_result{result=~"partial|failed"}==1,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupIncomplete"}and on(job,instance,target,item)(backup_last_result)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupIncomplete
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100 * ((backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_files > 0) / (backup_usual_files > 0))) < 50
-      or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupShrunk"}
-      and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
+      label_join(floor(100*((backup_last_files > 0) /(backup_usual_files > 0) <=(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_files > 0) /(backup_usual_files > 0))) < 50
+      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}
+      and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files > 0) /(backup_usual_files > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0))
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupShrunk
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_part_state{state=~"missing|empty"} == 1,"alert_id","/","job","instance","target","item","part")
-      or gjallarhorn:current{alertname="BackupPartMissing"} and on(job,instance,target,item,part) (backup_part_state{state="present"} == 1)
+      label_join(backup_part_state{state=~"missing|empty"}==1,"alert_id","/","job","instance","target","item","part")
+      or gjallarhorn:current{alertname="BackupPartMissing"}and on(job,instance,target,item,part)(backup_part_state{state="present"}==1)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupPartMissing
@@ -112,35 +112,35 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
+      or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupVerifyFailed
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_unreadable_snapshots > 0 or 0 * (backup_damaged == 1),"alert_id","/","job","instance","target")
-      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"} and on(job,instance,target) (backup_unreadable_snapshots
-      unless on(job,instance,target) (backup_read_back_state unless on(job,instance,target) backup_damaged))
+      label_join(backup_unreadable_snapshots > 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
+      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots
+      unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target) backup_damaged))
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupDamaged
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
+      label_join(time() - backup_removed_timestamp_seconds < 2*86400
       and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-      or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(job,instance,target,item) (backup_deadline_timestamp_seconds)
+      or on(job,instance,target,item)(time() - backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupScheduleRemoved
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - backup_deadline_timestamp_seconds > 7 * 86400
-      and on(job,instance,target,item) backup_paused == 1,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupPaused"} and on(job,instance,target,item) (backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
+      label_join(time() - backup_deadline_timestamp_seconds > 7*86400
+      and on(job,instance,target,item) backup_paused==1,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupPaused
@@ -148,18 +148,18 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_forgotten_timestamp_seconds{reason="old"},"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupForgotten"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds)
+      or gjallarhorn:current{alertname="BackupForgotten"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupForgotten
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_last_success_timestamp_seconds == 0
+      label_join(backup_last_success_timestamp_seconds==0
       and on(job,instance,target,item) backup_lost_total > 0
       unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-      or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
+      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupLost
@@ -168,9 +168,9 @@ groups:
     expr: |-
       label_join(increase(backup_lost_total[1d]) > 0
       and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
-      or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0
-      unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(job,instance,target,item) (backup_lost_total
+      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0
+      unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total
       and on(job,instance,target,item) backup_last_success_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -178,48 +178,49 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(job,instance,item,state) (gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"} == 1 or (gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"} == 1 unless on(job,instance,source,item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"} unless on(job,instance,item) label_replace(group by(job,instance,target) (backup_last_success_timestamp_seconds > 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
-      or gjallarhorn:current{alertname="BackupUnreadable"} and on(job,instance,item) (gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"} == 1)
+      label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item) label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds > 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
+      or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupUnreadable
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance) (backup_left_out_targets or max by(job,instance,target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="BackupsLeftOut"} and on(job,instance) (backup_left_out_targets)
+      label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"})) > 0,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupsLeftOut
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_store_available == 0,"alert_id","/","job","instance","target","store")
-      or gjallarhorn:current{alertname="BackupStoreUnavailable"} and on(job,instance,target,store) (backup_store_available)
+      label_join(backup_store_available==0,"alert_id","/","job","instance","target","store")
+      or gjallarhorn:current{alertname="BackupStoreUnavailable"}and on(job,instance,target,store)(backup_store_available)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupStoreUnavailable
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"BackupsLeftOut"} and on(job,instance) gjallarhorn_build_info
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
-      or gjallarhorn:current{alertname=~"BackupDamaged"} and on(job,instance,target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"}) unless on(job,instance,target) (backup_damaged or backup_unreadable_snapshots > 0)
-      or gjallarhorn:current{alertname=~"BackupStoreUnavailable"} and on(job,instance,target) backup_store_available
-      or gjallarhorn:current{alertname=~"BackupPartMissing"} and on(job,instance,target) gjallarhorn:term:read
-      or gjallarhorn:current{alertname=~"BackupShrunk"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) (backup_usual_files or backup_usual_size_bytes)
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"} and on(job,instance,target,item) backup_paused == 1
-      or gjallarhorn:current{alertname=~"BackupNeverSucceeded"} and on(job,instance,target,item) gjallarhorn:term:told_as_missing
-      or (gjallarhorn:current{alertname="BackupLost",severity="critical"} or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"}) and on(job,instance,target,item) gjallarhorn:term:unscheduled
+      gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance) gjallarhorn_build_info
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+      or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots > 0)
+      or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target) backup_store_available
+      or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target) gjallarhorn:term:read
+      or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item) backup_paused==1
+      or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item) gjallarhorn:term:told_as_missing
+      or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item) gjallarhorn:term:unscheduled
     labels:
       alert_group: gjallarhorn-backup
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]) * on(job,instance) group_left(alert_key) topk by(job,instance) (1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]),
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
+      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]),
       "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
       "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
       "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
@@ -228,49 +229,50 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]))
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
+      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])),"alert_id","/","alert_id","alert_subject")
+      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup",job!~"|gjallarhorn-exporter-backup",instance!=""} and on() up unless on(job,instance) up,"alert_state","removed","",""),
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
       "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]) ^ 0 * time() and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
+      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])^0*time() - 86400
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
+      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
+      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d]) and gjallarhorn:alert:lasted)
+      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time() - 604800) + time(),"alert_state","expired","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
+      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
     labels:
       alert_group: gjallarhorn-backup
@@ -280,9 +282,9 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})) ^ 0)
-      * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
+      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}))^0)
+      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
       "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
@@ -563,39 +565,39 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-coverage"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-coverage"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: open
   - record: gjallarhorn:held
     expr: |-
-      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
       or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-backup-coverage"}
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:open)
+      0*gjallarhorn:held{alert_group=~"gjallarhorn-backup-coverage"}
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_data_state{state="dropped"} == 1
+      label_join(backup_data_state{state="dropped"}==1
       unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
-      or gjallarhorn:current{alertname="BackupDataDropped"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
+      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
+      or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupDataDropped
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_data_state{state="none"} == 1
-      or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
-      or gjallarhorn:current{alertname="BackupMissing"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
+      label_join(backup_data_state{state="none"}==1
+      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
+      or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupMissing
@@ -603,50 +605,51 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7,"alert_id","/","job","instance","type","data")
-      or gjallarhorn:current{alertname="BackupCopyExpiring"} and on(job,instance,type,data) (backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"} == 1)
+      or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupCopyExpiring
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(backup_data_recreated_smaller == 1,"part","$1","data","(.*)"),"alert_id","/","job","instance","type","data")
-      or gjallarhorn:current{alertname="BackupClaimRecreated"} and on(job,instance,type,data) (backup_data_recreated_smaller)
+      label_join(label_replace(backup_data_recreated_smaller==1,"part","$1","data","(.*)"),"alert_id","/","job","instance","type","data")
+      or gjallarhorn:current{alertname="BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_recreated_smaller)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupClaimRecreated
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(job,instance,target) (backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-      or (label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"}) and on(job,instance,target) (backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0)
+      label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
+      or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupPoolUnknown
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(job,instance,source,state) (gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1),"type","$1","source","(.*)s"),"alert_id","/","job","instance","source")
-      or gjallarhorn:current{alertname="BackupCoverageUnknown"} and on(job,instance,source) (gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="ok"} == 1)
+      label_join(label_replace(max by(job,instance,source,state)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"}==1),"type","$1","source","(.*)s"),"alert_id","/","job","instance","source")
+      or gjallarhorn:current{alertname="BackupCoverageUnknown"}and on(job,instance,source)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="ok"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupCoverageUnknown
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"BackupPoolUnknown"} and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
-      or gjallarhorn:current{alertname=~"BackupCoverageUnknown"} and on(job,instance,source) gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"} == 1
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 1,"type","$1","source","(.*)s") unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type,data) (backup_data_state{state=~"scratch|copy"} == 1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"} == 1)
-      or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type,data) backup_data_expiry_timestamp_seconds
+      gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
+      or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source) gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)
+      or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data) backup_data_expiry_timestamp_seconds
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]) * on(job,instance) group_left(alert_key) topk by(job,instance) (1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]),
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
+      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]),
       "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
       "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
       "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
@@ -655,49 +658,50 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]))
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
+      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])),"alert_id","/","alert_id","alert_subject")
+      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage",job!~"|gjallarhorn-exporter-backup",instance!=""} and on() up unless on(job,instance) up,"alert_state","removed","",""),
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
       "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]) ^ 0 * time() and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
+      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])^0*time() - 86400
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
+      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
+      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d]) and gjallarhorn:alert:lasted)
+      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} < time() - 604800) + time(),"alert_state","expired","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
+      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -707,9 +711,9 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})) ^ 0)
-      * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
+      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}))^0)
+      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
       "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),

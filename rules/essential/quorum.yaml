@@ -12,172 +12,173 @@ groups:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:current
     expr: |-
-      0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum
       alert_state: open
   - record: gjallarhorn:held
     expr: |-
-      max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
       or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:last
     expr: |-
-      0 * gjallarhorn:held{alert_group=~"gjallarhorn-quorum"}
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:open)
+      0*gjallarhorn:held{alert_group=~"gjallarhorn-quorum"}
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:term:clusters
-    expr: count by(cluster,fingerprint) (group by(cluster,fingerprint,instance) (quorum_certificate_info or last_over_time(quorum_certificate_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_certificate_info))) > 1
+    expr: count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority or quorum_certificate_info))) > 1
   - record: gjallarhorn:term:index_now
-    expr: quorum_raft_last_index + (clamp_min(deriv(quorum_raft_last_index[5m]),0) * (time() - timestamp(quorum_raft_last_index)) or 0 * quorum_raft_last_index)
+    expr: quorum_raft_last_index +(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time() - timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
   - record: gjallarhorn:term:growth_of_logs
     expr: |-
-      label_replace(quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s]) or idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")
-      unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
-      unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
+      label_replace(quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")
+      unless on(job,instance) quorum_own_member_info{role=~"spare|learner"}==1
+      unless on(cluster,node) quorum_member_info{role=~"spare|learner"}==1
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
+      label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1
       and on(job,instance) quorum_members
-      and on(cluster) count by(cluster) (group by(cluster,node) (quorum_own_member_info)) > 1
+      and on(cluster) count by(cluster)(group by(cluster,node)(quorum_own_member_info)) > 1
       or
-      count by(cluster) (gjallarhorn:term:clusters) > 1
-      or on(job,instance,cluster) (sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
+      count by(cluster)(gjallarhorn:term:clusters) > 1
+      or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1
       and on(job,instance) quorum_members
-      and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
-      or gjallarhorn:current{alertname="SeparateCluster"} and on(job,instance,cluster) (quorum_members and on(job,instance) quorum_own_member_info
+      and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster) gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
+      or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance) quorum_own_member_info
       or quorum_worker_info
-      or group by(cluster) (quorum_certificate_info))
+      or group by(cluster)(quorum_certificate_info))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: SeparateCluster
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster) (quorum_margin unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
+      label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
       or on(cluster)
-      max by(cluster) (quorum_leader_confirmed unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0
+      max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
       or on(cluster)
-      min by(cluster) (max by(cluster,fingerprint) (quorum_margin * on(job,instance) group_left(fingerprint) topk by(job,instance) (1,quorum_certificate_info) unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) and on(cluster,fingerprint) (gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
-      or (label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="QuorumLost"}) and on(cluster) (quorum_margin and on(cluster) quorum_leader_confirmed
-      unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+      min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint) topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
+      or(label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster) quorum_leader_confirmed
+      unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: QuorumLost
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster,alarm) (quorum_alarm) == 1,"alert_id","/","cluster","alarm")
-      or (label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="EtcdAlarm"}) and on(cluster,alarm) (quorum_alarm)
+      label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")
+      or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: EtcdAlarm
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster) (quorum_failures_tolerable) == 0
+      label_join(max by(cluster)(quorum_failures_tolerable)==0
       and on(cluster)
-      max by(cluster) (quorum_voters) >= 3,"alert_id","/","cluster")
-      or (label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"}) and on(cluster) (quorum_failures_tolerable > 0)
+      max by(cluster)(quorum_voters) >= 3,"alert_id","/","cluster")
+      or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable > 0)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: QuorumNoTolerance
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster) (quorum_ha) == 0
-      and on(cluster) max by(cluster) (quorum_voters) < 3
-      and on(cluster) (max by(cluster) (sum by(cluster,instance) (max by(cluster,instance,role) (quorum_members))) >= 2 or quorum_worker_info)
-      or on(cluster) (max by(cluster) (quorum_ha) == 0
-      and on(cluster) max by(cluster) (quorum_voters) < 3
-      and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="HaNotEnabled"} and on(cluster) (quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
+      label_join(max by(cluster)(quorum_ha)==0
+      and on(cluster) max by(cluster)(quorum_voters) < 3
+      and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members))) >= 2 or quorum_worker_info)
+      or on(cluster)(max by(cluster)(quorum_ha)==0
+      and on(cluster) max by(cluster)(quorum_voters) < 3
+      and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node) quorum_own_member_info))and on(cluster) gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
+      or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: HaNotEnabled
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster) (quorum_ha_reported) == 1
+      label_join(max by(cluster)(quorum_ha_reported)==1
       and on(cluster)
-      max by(cluster) (quorum_ha) == 0,"alert_id","/","cluster")
-      or (label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="HaStatusLies"}) and on(cluster) (quorum_ha_reported and on(cluster) quorum_ha)
+      max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")
+      or(label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster) quorum_ha)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: HaStatusLies
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster) (quorum_voters_online)
+      label_join(max by(cluster)(quorum_voters_online)
       < on(cluster)
-      max by(cluster) (quorum_voters),"alert_id","/","cluster")
-      or (label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterDown"}) and on(cluster) (quorum_voters_online and on(cluster) quorum_voters)
+      max by(cluster)(quorum_voters),"alert_id","/","cluster")
+      or(label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster) quorum_voters)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: VoterDown
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
-      and on(cluster,node) quorum_member_info{role!="voter"} == 1
-      or on(cluster,node) (label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
-      and on(cluster,node) quorum_member_info) and on(cluster,node) gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="GhostMember"} and on(cluster,node) (quorum_peer_up and on(cluster,node) quorum_member_info)
+      label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")
+      and on(cluster,node) quorum_member_info{role!="voter"}==1
+      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")
+      and on(cluster,node) quorum_member_info)and on(cluster,node) gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
+      or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node) quorum_member_info)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: GhostMember
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor((min by(cluster,file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,"alert_id","/","cluster","file")
-      or gjallarhorn:current{alertname="CertExpiring"} and on(cluster,file) (quorum_certificate_not_after_timestamp_seconds
-      unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
+      label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,"alert_id","/","cluster","file")
+      or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds
+      unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30*86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: CertExpiring
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace((quorum_store_writable == 0) - 1 or floor(max by(cluster) (gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) - on(cluster) group_right () (gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) > 1024 unless on(cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")
-      unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
-      unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
-      unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-      or on(job,instance,cluster) (gjallarhorn:last{alertname="VoterLagging"} and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
-      or (label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterLagging"}) and on(job,instance,cluster) ((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
-      unless on(cluster) (count by(cluster) (group by(cluster,instance) (quorum_raft_last_index)) == 1 and count by(cluster) (group by(cluster,instance) (last_over_time(quorum_raft_last_index[1d]))) > 1))
+      label_join(label_replace((quorum_store_writable==0) - 1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) - on(cluster) group_right()(gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) > 1024 unless on(cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")
+      unless on(job,instance) quorum_own_member_info{role=~"spare|learner"}==1
+      unless on(cluster,node) quorum_member_info{role=~"spare|learner"}==1
+      unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
+      or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node) max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster) gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
+      or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
+      unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d]))) > 1))
     labels:
       alert_group: gjallarhorn-quorum
       alertname: VoterLagging
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0
+      label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
       and on(cluster)
-      max by(cluster) (quorum_leader_confirmed) == 1
-      unless on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"} and on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
-      or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
-      or (label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"}) and on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
+      max by(cluster)(quorum_leader_confirmed)==1
+      unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster) max by(cluster)(quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
+      or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
+      or(label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
     labels:
       alert_group: gjallarhorn-quorum
       alertname: StoreFrozen
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-quorum"} and on() (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on() gjallarhorn_role_expected{role="quorum"} == 1) unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
-      or gjallarhorn:current{alertname=~"QuorumNoTolerance"} and on(cluster) (max by(cluster) (quorum_voters) < 3)
-      or gjallarhorn:current{alertname=~"GhostMember"} and on(cluster) quorum_member_info unless on(cluster,node) quorum_member_info
-      or gjallarhorn:current{alertname=~"SeparateCluster"} and on(job,instance) (quorum_members unless on(job,instance,cluster) gjallarhorn:current{alertname=~"SeparateCluster"})
+      gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on() gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"}==0
+      or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters) < 3)
+      or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster) quorum_member_info unless on(cluster,node) quorum_member_info
+      or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster) gjallarhorn:current{alertname=~"SeparateCluster"})
     labels:
       alert_group: gjallarhorn-quorum
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]) * on(job,instance) group_left(alert_key) topk by(job,instance) (1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]),
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
+      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]),
       "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
       "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
       "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
@@ -186,49 +187,50 @@ groups:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]))
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
+      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
+      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms])),"alert_id","/","alert_id","alert_subject")
+      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum"}[1ms]))
       or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-quorum",job!~"|gjallarhorn-exporter-backup",instance!=""} and on() up unless on(job,instance) up,"alert_state","removed","",""),
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-quorum",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
       "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]) ^ 0 * time() and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
+      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])^0*time() - 86400
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
-      + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
-      or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
+      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})
+      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-quorum"})
+      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
+      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:value
     expr: |-
-      (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d]) and gjallarhorn:alert:lasted)
+      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}[1d])and gjallarhorn:alert:lasted)
       unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} < time() - 604800) + time(),"alert_state","expired","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
+      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} < time() - 604800) + time(),"alert_state","expired","","")
       or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
       or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}
     labels:
       alert_group: gjallarhorn-quorum
@@ -238,9 +240,9 @@ groups:
       alert_group: gjallarhorn-quorum
   - record: gjallarhorn:evidence
     expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum"}[1ms])))
-      * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"})) ^ 0)
-      * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
+      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum"}[1ms])))
+      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum"}))^0)
+      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
       "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
       "format",",","alert_state","seen","alertname","severity","format","interval"),
       "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),

@@ -32,7 +32,7 @@ tests:
                 description: >-
                   There is still time. HostDiskFull is critical when less than 2 GiB is left on the disk
                   of the system.
-                condition: 'min by (job, instance, device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - 90 / 100) < 20'
+                condition: '(node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 20 * 2^30 and (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100'
                 runbook_url: "/runbooks/HostDiskFilling"
 
   - name: inodes run out
@@ -60,7 +60,7 @@ tests:
                 description: >-
                   Nothing can create a file when the inodes are used up, although `df -h` still shows
                   free space.
-                condition: '100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < 5'
+                condition: '100 * min by (job, instance, device) ((node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free{fstype=~"ext4|f2fs"}) / (node_filesystem_files or host_filesystem_files)) < 5'
                 runbook_url: "/runbooks/HostInodesLow"
 
   - name: three reboots within an hour, and what is none
@@ -92,7 +92,7 @@ tests:
                 description: >-
                   A weak power supply, a watchdog or a kernel panic restarts this host. Each time it can
                   damage its disk.
-                condition: 'max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= 3'
+                condition: 'max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3'
                 runbook_url: "/runbooks/HostRebootLoop"
       - {alertname: HostRebootLoop, eval_time: 1h30m, exp_alerts: []}
 
@@ -123,7 +123,7 @@ tests:
                 over: "loki: low memory alert cleared"
                 action: "See what uses it: `top -o %MEM`. Restart it, or give it a limit."
                 description: "When memory runs out, the kernel kills the largest program, whatever that is."
-                condition: '100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < 5'
+                condition: '100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes) < 5'
                 runbook_url: "/runbooks/HostMemoryLow"
           - exp_labels: {instance: "pi-2:9100", job: node, severity: warning}
             exp_annotations:
@@ -133,7 +133,7 @@ tests:
                 over: "pi-2: low memory alert cleared"
                 action: "See what uses it: `top -o %MEM`. Restart it, or give it a limit."
                 description: "When memory runs out, the kernel kills the largest program, whatever that is."
-                condition: '100 * (max by (job, instance) (node_memory_MemAvailable_bytes) + (max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0)) or 0 * max by (job, instance) (node_memory_MemAvailable_bytes))) / max by (job, instance) (node_memory_MemTotal_bytes) < 5'
+                condition: '100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes) < 5'
                 runbook_url: "/runbooks/HostMemoryLow"
 
   - name: the kernel kills two programs
@@ -158,7 +158,7 @@ tests:
                   See which program it was: `journalctl -k -g 'killed process'`. Then check whether it
                   runs again.
                 description: "A program needed more memory than the host had, or more than the limit of its container."
-                condition: 'floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]))) > 0'
+                condition: 'floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0'
                 runbook_url: "/runbooks/HostOutOfMemory"
       - {alertname: HostOutOfMemory, eval_time: 30m, exp_alerts: []}
 
@@ -214,5 +214,5 @@ tests:
                   Read why: `journalctl -u nfs-server.service -n 50`. Then start it: `sudo systemctl
                   restart nfs-server.service`.
                 description: "systemd has given up on this unit. It does not start again by itself."
-                condition: 'max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"}) == 1'
+                condition: 'max by (job, instance, name) (node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}) == 1'
                 runbook_url: "/runbooks/HostUnitFailed"

@@ -29,7 +29,7 @@ tests:
                 over: "web/dump: failing job alert cleared"
                 action: "Read the log of the last run: `kubectl -n web get jobs`, then `kubectl -n web logs job/NAME`."
                 description: "This CronJob was started, and has not succeeded since."
-                condition: 'max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1)'
+                condition: 'kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time'
                 runbook_url: "/runbooks/CronJobFailing"
           - exp_labels: {cronjob: new, namespace: web, severity: warning}
             exp_annotations:
@@ -39,7 +39,7 @@ tests:
                 over: "web/new: failing job alert cleared"
                 action: "Read the log of the last run: `kubectl -n web get jobs`, then `kubectl -n web logs job/NAME`."
                 description: "This CronJob was started, and has not succeeded since."
-                condition: 'max by (namespace, cronjob) ((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time) unless kube_cronjob_spec_suspend == 1)'
+                condition: 'kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time'
                 runbook_url: "/runbooks/CronJobFailing"
       - alertname: CronJobFailing
         eval_time: 51h
@@ -49,3 +49,16 @@ tests:
               evidence: "fault 183600 183600 CronJobFailing/warning/web/new\ninterval 600"
               summary: "web/new: has never succeeded. Run kubectl -n web get jobs"
               <<: *cron_job_failing_2
+
+  - name: a job that still runs has a day, unless its runs keep failing
+    interval: 10m
+    input_series:
+      - {series: 'kube_cronjob_status_last_schedule_time{namespace="web",cronjob="long"}', values: 1x160}
+      - {series: 'kube_cronjob_status_last_successful_time{namespace="web",cronjob="long"}', values: 0x160}
+      - {series: 'kube_cronjob_status_active{namespace="web",cronjob="long"}', values: 1x160}
+      - {series: 'kube_cronjob_status_last_schedule_time{namespace="web",cronjob="failing"}', values: 1+600x160}
+      - {series: 'kube_cronjob_status_last_successful_time{namespace="web",cronjob="failing"}', values: 0x160}
+      - {series: 'kube_cronjob_status_active{namespace="web",cronjob="failing"}', values: 1x160}
+    promql_expr_test:
+      - {eval_time: 12h, expr: 'count by (cronjob) (ALERTS)', exp_samples: [{labels: '{cronjob="failing"}', value: 1}]}
+      - {eval_time: 25h, expr: 'count(ALERTS)', exp_samples: [{labels: '{}', value: 2}]}

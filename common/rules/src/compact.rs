@@ -13,17 +13,26 @@ pub(crate) fn expression(text: &str) -> String {
     joined
 }
 
-/// Lists of labels without their spaces. Prometheus formats an expression anew for its pages.
+/// An expression with fewer spaces between its parts. Prometheus formats it anew for its pages.
 pub(crate) fn lists(expression: &str) -> String {
+    const NONE_AFTER: [&str; 4] = [",", "*", "^", "=="];
+    const NONE_BEFORE: [&str; 4] = ["(", "*", "^", "=="];
+    const NONE_AFTER_BRACKET: [&str; 4] = ["and ", "or ", "unless ", "group_left"];
     let mut is_quoted = false;
     let mut compact = String::new();
-    for letter in expression.chars() {
+    for (at, letter) in expression.char_indices() {
         is_quoted ^= letter == '"' && !compact.ends_with('\\');
-        if letter != ' ' || is_quoted || !compact.ends_with(',') {
-            compact.push(letter);
+        if letter == ' ' && !is_quoted {
+            let is_before = |words: &[&str]| words.iter().any(|word| expression[at + 1..].starts_with(word));
+            let is_after = NONE_AFTER.iter().any(|word| compact.ends_with(word));
+            if is_after || is_before(&NONE_BEFORE) || (compact.ends_with([')', '}']) && is_before(&NONE_AFTER_BRACKET))
+            {
+                continue;
+            }
         }
+        compact.push(letter);
     }
-    compact.replace(" on (", " on(").replace(" by (", " by(").replace("_left (", "_left(")
+    compact
 }
 
 /// A template without the spaces that it does not print.
@@ -48,6 +57,7 @@ mod tests {
             "max(a{x=\" # \"} or b) > 1\nunless c"
         );
         assert_eq!(lists("a and on (x, y) f(b, \"1, 2\")"), "a and on(x,y) f(b,\"1, 2\")");
+        assert_eq!(lists("0 * a{b=\"} or (\"} or (c == 1) and d"), "0*a{b=\"} or (\"}or(c==1)and d");
         assert_eq!(template("{{ if .A -}} a {{- else -}} b {{ end }} c"), "{{if .A -}}\na{{else}}b {{end}} c");
     }
 }

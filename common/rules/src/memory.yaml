@@ -14,6 +14,13 @@ terms:
   lasted: gjallarhorn:alert:lasted{${group}}
   value: gjallarhorn:alert:value{${group}}
   checked: last_over_time(gjallarhorn:check{${group},alert_state=""}[1ms])
+  # The faults that both the host role and node_exporter can see. Their key is the host and the subject, or else the device.
+  of_machine: |-
+    label_replace(label_join(
+      last_over_time(gjallarhorn:check{${group},alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])
+      * on (job, instance) group_left (alert_key) topk by (job, instance) (1, last_over_time(gjallarhorn:term:machines[1ms]) or last_over_time(gjallarhorn:term:house_machines[1ms])),
+      "alert_key", "\t", "alert_key", "device", "alert_subject"
+    ), "alert_key", "\t$1\t$2$3", "alert_key", "(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
   found: last_over_time(gjallarhorn:fault{${group}}[1ms])
   healthy: last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
   fault: last_over_time(gjallarhorn:alert:observed{${group},alert_state="fault"}[1ms])
@@ -74,7 +81,8 @@ after:
   # Each fault with `alert_key`, the name of its thing that outlasts a new device name, a new pod and a new form of `instance`.
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_replace(label_replace(label_join(
+      ${of_machine}
+      or ignoring (alert_key) label_replace(label_replace(label_replace(label_join(
       ${checked} * on (job, instance) group_left (alert_key) topk by (job, instance) (
         1, label_replace(up{pod!="",instance=~"${address}"} ^ 0, "alert_key", "$1", "pod", "(.+?)(${pod_suffix})?")
       )
@@ -96,7 +104,8 @@ after:
         unless on (alertname, severity, alert_id, alert_subject) ${any_current}
       )
       or ignoring (alert_id) ${found} * on ${key} group_left (alert_id) topk by ${key} (1, ${any_current} ^ 0)
-      # A new alert. If its id is in use, it gets another.
+      # A new alert. It has the labels of node_exporter if that sees the fault too. If its id is in use, it gets another.
+      or on ${key} topk by ${key} (1, ${found} and on (job, instance) node_uname_info unless on ${alert} ${any_current})
       or on ${key} topk by ${key} (1, ${found} unless on ${alert} ${any_current})
       or on ${key} label_join(topk by ${key} (1, ${found}), "alert_id", "/", "alert_id", "alert_subject")
       or on ${alert} last_over_time(gjallarhorn:check{${group},alert_state=~"open|clearing"}[1ms])

@@ -1,18 +1,24 @@
-# Disks of hosts. HostDiskFull needs node_exporter, DiskFailing needs smartctl_exporter; without them the rules never fire.
+# Disks of hosts. HostDiskFull needs the host role or node_exporter, and DiskFailing needs smartctl_exporter.
 groups:
   - name: gjallarhorn-hosts
     terms:
+      # The host role and node_exporter have these with the same labels.
+      size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
+      free: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
+      selected: '{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}'
+      watched: (node_filesystem_avail_bytes${selected} or host_filesystem_avail_bytes${selected})
       # A file system is known by its mount point, because its device may have another name after a reboot.
-      mounts: label_replace(node_filesystem_size_bytes, "alert_subject", "$1", "mountpoint", "(.*)")
-      # Of several mount points of a device, the one that its alert has already, or else `/`.
+      mounts: label_replace(${size}, "alert_subject", "$1", "mountpoint", "(.*)")
+      # Of several mount points of a device, the one that its alert has already, or else `/`, or the one that the host role has.
       one_mount: |-
-        ${mounts} * 3 and on (job, instance, alert_subject) ${open}
-        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2, "alert_subject", "/", "", "")
+        ${mounts} * 4 and on (job, instance, alert_subject) ${open}
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
+        or ${mounts} * 2 and on (device, mountpoint) host_filesystem_size_bytes
         or ${mounts}
       unmounted: |-
-        on (job, instance) node_filesystem_size_bytes
+        on (job, instance) ${size}
         unless on (job, instance, alert_subject) ${mounts}
-        unless on (job, instance, device, alert_subject) node_filesystem_size_bytes
+        unless on (job, instance, device, alert_subject) ${size}
       # A disk is known by its serial number.
       serials: label_replace(smartctl_device{serial_number!=""}, "alert_subject", "$1", "serial_number", "(.*)")
       # A disk that sleeps is counted, and not listed.
@@ -22,6 +28,21 @@ groups:
         unless on (job, instance, device, alert_subject) smartctl_device
         unless on (job, instance) count by (job, instance) (smartctl_device) < max by (job, instance) (smartctl_devices)
       assessed: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+      # Each host role and node_exporter, with its host in `alert_key`. What both see on one host is one alert.
+      machines: |-
+        topk by (job, instance) (1, group by (job, instance, alert_key) (label_replace(
+          # `instance` may be an address, so a node_exporter is matched by the hostname, unless two hosts have the same one.
+          node_uname_info * on (nodename) group_left (alert_key) (
+            label_join(host_name_info, "alert_key", "", "instance")
+            and on (nodename) count by (nodename) (host_name_info) * count by (nodename) (node_uname_info) == 1
+          )
+          # It keeps that host while the host role is down.
+          or on (job, instance) last_over_time(gjallarhorn:term:machines[1h]) and on (job, instance) node_uname_info
+            unless on (job, instance) (node_uname_info and on (nodename) host_name_info)
+          or on (job, instance) label_join(node_uname_info or host_name_info, "alert_key", "", "instance"),
+          "alert_key", "$1", "alert_key", "(.*):(19134|19141|9100)"
+        )))
+    recorded: [machines]
     rules:
       - alert: HostDiskFull
         # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.
@@ -32,21 +53,21 @@ groups:
         for: 5m
         expr: |-
           min by (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < ${percent_free} / 100
+            ${watched} / 2^30
+            and ${free} / ${size} < ${percent_free} / 100
           ) < ${gibibytes}
         condition: |-
-          node_filesystem_avail_bytes < ${gibibytes} * 2^30 and 100 * node_filesystem_avail_bytes / node_filesystem_size_bytes < ${percent_free}
+          ${free} < ${gibibytes} * 2^30 and 100 * ${free} / ${size} < ${percent_free}
         while: |-
           min by (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * ${percent_free} / 100
+            ${watched} / 2^30
+            and ${free} / ${size} < 1.1 * ${percent_free} / 100
           ) < 1.1 * ${gibibytes}
         identity: [job, instance, device]
         subject: ${one_mount}
         healthy: |-
-          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) node_filesystem_avail_bytes)
-          or ${open} and on (job, instance, device, alert_subject) node_filesystem_avail_bytes and on (job, instance) node_filesystem_size_bytes
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free})
+          or ${open} and on (job, instance, device, alert_subject) ${free} and on (job, instance) ${size}
         removed: ${unmounted}
         labels:
           severity: critical
@@ -62,6 +83,29 @@ groups:
             ${current_labels}
             Databases and logs cannot write to a full disk ({{ $labels.device }}). MicroK8s stops pods when less than 1 GiB is free.
           runbook_url: /runbooks/HostDiskFull
+
+      - alert: HostDiskReadOnly
+        # Not from node_exporter, which cannot know whether a file system should be writable.
+        for: 5m
+        expr: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
+        identity: [job, instance, mountpoint]
+        healthy: host_filesystem_became_readonly
+        removed: |-
+          on (job, instance) min by (job, instance) (gjallarhorn_source_up{role="host"}) == 1
+          unless on (job, instance, mountpoint) host_filesystem_size_bytes
+        labels:
+          severity: warning
+        annotations:
+          summary: >-
+            {{ stripPort $labels.instance }}: {{ $labels.mountpoint }} has become read-only, nothing is saved there. Copy its data, then
+            read dmesg
+          over: >-
+            {{ stripPort $labels.instance }}: {{ $labels.mountpoint }}, read-only alert cleared
+          action: >-
+            Copy what you need before you reboot. Then look for errors of the disk: `sudo dmesg -T | tail -50`.
+          description: >-
+            Linux stops writing to a file system after an error, which is often the first sign of a failing disk or SD card.
+          runbook_url: /runbooks/HostDiskReadOnly
 
       - alert: DiskFailing
         # The disk's own verdict, or a NVMe disk that has used up its spare blocks, is unreliable or read-only (bits 2 and 3). Bit 1 is only

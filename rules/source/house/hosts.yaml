@@ -1,4 +1,5 @@
-# Hosts, from node_exporter 1.5 or newer. `instance` should be the name of the host.
+# Hosts, from the host role or node_exporter 1.5 or newer. ECC, heat, the clock and units need node_exporter. `instance` should be the name
+# of the host.
 groups:
   - name: gjallarhorn-house-hosts
     terms:
@@ -8,29 +9,49 @@ groups:
         min by (job, instance, chip, sensor) ((node_hwmon_temp_crit_celsius > 40) < 130)
       # ZFS gives back its cache (ARC) when programs need memory, but Linux does not count it as available.
       percent_of_memory: |-
-        100 * (
+        100 * (max by (job, instance) (host_memory_usable_bytes / host_memory_size_bytes) or (
           max by (job, instance) (node_memory_MemAvailable_bytes)
           + (
             max by (job, instance) (clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0))
             or 0 * max by (job, instance) (node_memory_MemAvailable_bytes)
           )
-        ) / max by (job, instance) (node_memory_MemTotal_bytes)
+        ) / max by (job, instance) (node_memory_MemTotal_bytes))
+      # The host role and node_exporter have these with the same labels.
+      size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
+      free: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
+      inodes: (node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
+      selected: '{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}'
+      watched: (node_filesystem_avail_bytes${selected} or host_filesystem_avail_bytes${selected})
       # A file system is known by its mount point, because its device may have another name after a reboot.
-      mounts: label_replace(node_filesystem_size_bytes, "alert_subject", "$1", "mountpoint", "(.*)")
-      # Of several mount points of a device, the one that its alert has already, or else `/`.
+      mounts: label_replace(${size}, "alert_subject", "$1", "mountpoint", "(.*)")
+      # Of several mount points of a device, the one that its alert has already, or else `/`, or the one that the host role has.
       one_mount: |-
-        ${mounts} * 3 and on (job, instance, alert_subject) ${open}
-        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2, "alert_subject", "/", "", "")
+        ${mounts} * 4 and on (job, instance, alert_subject) ${open}
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
+        or ${mounts} * 2 and on (device, mountpoint) host_filesystem_size_bytes
         or ${mounts}
       unmounted: |-
-        on (job, instance) node_filesystem_size_bytes
+        on (job, instance) ${size}
         unless on (job, instance, alert_subject) ${mounts}
-        unless on (job, instance, device, alert_subject) node_filesystem_size_bytes
+        unless on (job, instance, device, alert_subject) ${size}
       # NVMe disks and network cards may be numbered anew at a boot.
       chips: |-
         label_replace(label_replace(node_nvme_info{serial!=""}, "chip", "nvme_$1", "device", "(.*)"), "alert_subject", "$1", "serial", "(.*)")
-      cards: label_replace(node_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)")
-      speed: max by (job, instance, device) (node_network_speed_bytes{device=~"(en|eth).+"} > 0)
+      cards: label_replace(node_network_info{device=~"eth.+"} or host_network_info{device=~"eth.+"}, "alert_subject", "$1", "address", "(.*)")
+      speed: max by (job, instance, device) ((node_network_speed_bytes{device=~"(en|eth).+"} or host_network_speed_bytes{device=~"(en|eth).+"}) > 0)
+      # As `machines` in essential/hosts.yaml. A new target must be known in the evaluation that first sees its faults.
+      house_machines: |-
+        topk by (job, instance) (1, group by (job, instance, alert_key) (label_replace(
+          node_uname_info * on (nodename) group_left (alert_key) (
+            label_join(host_name_info, "alert_key", "", "instance")
+            and on (nodename) count by (nodename) (host_name_info) * count by (nodename) (node_uname_info) == 1
+          )
+          or on (job, instance) last_over_time(gjallarhorn:term:house_machines[1h]) and on (job, instance) node_uname_info
+            unless on (job, instance) (node_uname_info and on (nodename) host_name_info)
+          or on (job, instance) label_join(node_uname_info or host_name_info, "alert_key", "", "instance"),
+          "alert_key", "$1", "alert_key", "(.*):(19134|19141|9100)"
+        )))
+    recorded: [house_machines]
     rules:
       - alert: HostDiskFilling
         # Any disk. Both limits: 10 % of a large disk is a lot, and 20 GiB is most of an SD card. The value is in GiB.
@@ -41,19 +62,20 @@ groups:
         for: 1h
         expr: |-
           min by (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1 - ${percent} / 100
+            ${watched} / 2^30
+            and ${free} / ${size} < 1 - ${percent} / 100
           ) < ${gibibytes}
+        condition: ${free} < ${gibibytes} * 2^30 and ${free} / ${size} < 1 - ${percent} / 100
         while: |-
           min by (job, instance, device) (
-            node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"} / 2^30
-            and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * (1 - ${percent} / 100)
+            ${watched} / 2^30
+            and ${free} / ${size} < 1.1 * (1 - ${percent} / 100)
           ) < 1.1 * ${gibibytes}
         identity: [job, instance, device]
         subject: ${one_mount}
         healthy: |-
-          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) node_filesystem_avail_bytes)
-          or ${open} and on (job, instance, device, alert_subject) node_filesystem_avail_bytes and on (job, instance) node_filesystem_size_bytes
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free})
+          or ${open} and on (job, instance, device, alert_subject) ${free} and on (job, instance) ${size}
         removed: ${unmounted}
         labels:
           severity: warning
@@ -78,12 +100,15 @@ groups:
         settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
         for: 30m
         expr: |-
-          100 * min by (job, instance, device) (node_filesystem_files_free{fstype=~"ext4|f2fs"} / node_filesystem_files) < ${percent}
+          100 * min by (job, instance, device) (
+            (node_filesystem_files_free{fstype=~"ext4|f2fs"} or host_filesystem_files_free{fstype=~"ext4|f2fs"})
+            / (node_filesystem_files or host_filesystem_files)
+          ) < ${percent}
         identity: [job, instance, device]
         subject: ${one_mount} or 0 * node_filesystem_files
         healthy: |-
-          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) (node_filesystem_files_free and node_filesystem_files))
-          or ${open} and on (job, instance, device, alert_subject) (node_filesystem_files_free and node_filesystem_files)
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${inodes})
+          or ${open} and on (job, instance, device, alert_subject) ${inodes}
         removed: ${unmounted}
         labels:
           severity: warning
@@ -105,10 +130,12 @@ groups:
         # Counts how often the uptime started again. The boot time itself changes whenever the clock is set.
         numbers: {reboots: 3}
         settings: {threshold: reboots, limits: {reboots: 2 to 20 reboots in an hour}}
-        expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds)[1h:1m])) >= ${reboots}
+        expr: max by (job, instance) (resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= ${reboots}
         identity: [job, instance]
         healthy: |-
-          node_time_seconds and node_boot_time_seconds
+          host_boot_age_seconds
+          and on (job, instance) host_boot_age_seconds offset 15m
+          or node_time_seconds and node_boot_time_seconds
           and on (job, instance) node_boot_time_seconds offset 15m
         labels:
           severity: warning
@@ -128,8 +155,10 @@ groups:
         settings: {threshold: percent, limits: {percent: 1 to 50 % left}}
         for: 15m
         expr: ${percent_of_memory} < ${percent}
+        condition: |-
+          100 * (host_memory_usable_bytes / host_memory_size_bytes or node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes) < ${percent}
         identity: [job, instance]
-        healthy: node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes
+        healthy: node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes
         labels:
           severity: warning
         annotations:
@@ -147,10 +176,12 @@ groups:
       - alert: HostOutOfMemory
         # Also counts containers that reach their own limit. Where Kubernetes knows the pod, AppOutOfMemory names it and comes first.
         for: 2m
-        expr: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]))) > 0
+        expr: floor(max by (job, instance) (increase(node_vmstat_oom_kill[15m]) or increase(host_oom_kills_total[15m]))) > 0
         identity: [job, instance]
         healthy: |-
-          node_vmstat_oom_kill
+          host_oom_kills_total
+          and on (job, instance) host_oom_kills_total offset 13m
+          or node_vmstat_oom_kill
           and on (job, instance) node_vmstat_oom_kill offset 13m
         labels:
           severity: warning
@@ -275,11 +306,11 @@ groups:
 
       - alert: HostUnitFailed
         # Needs the collector `systemd`, which is on in Debian's package. The excluded units fail on healthy hosts, for example without
-        # internet.
+        # internet, or without the hardware that they are for.
         for: 10m
         expr: |-
           max by (job, instance, name) (
-            node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|.*-wait-online)[.]service"}
+            node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"}
           ) == 1
         identity: [job, instance, name]
         healthy: on (job, instance) node_systemd_unit_state{state="failed"}
@@ -310,7 +341,9 @@ groups:
                 max_over_time((${cards} * on (job, instance, device) group_left () ${speed})[7d:15m])
               )
             )
-            or max by (job, instance, device) (max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]))
+            or max by (job, instance, device) (
+              max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d]) or max_over_time(host_network_speed_bytes[7d])
+            )
           ) / 125000
         condition: node_network_speed_bytes < max_over_time(node_network_speed_bytes[7d])
         # A renamed target has no past.
@@ -321,9 +354,9 @@ groups:
           on (job, instance, alert_subject) (${cards} and on (job, instance, device) ${speed})
           or ${open} and on (job, instance, device, alert_subject) ${speed}
         removed: |-
-          on (job, instance) node_network_speed_bytes
+          on (job, instance) (node_network_speed_bytes or host_network_info)
           unless on (job, instance, alert_subject) ${cards}
-          unless on (job, instance, device, alert_subject) node_network_speed_bytes
+          unless on (job, instance, device, alert_subject) (node_network_speed_bytes or host_network_info)
           unless on (job, instance, device) (node_network_speed_bytes unless on (job, instance) node_network_info)
         labels:
           severity: warning
@@ -331,7 +364,7 @@ groups:
           summary: >-
             ${current_labels}
             {{ stripPort $labels.instance }}: {{ $labels.device }} runs at {{ $value }}
-            {{- with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device) }} instead of {{ (first .).Value }}{{ end }} Mbit/s.
+            {{- with query (printf `max(max_over_time(node_network_speed_bytes{instance=%q,device=%q}[7d]) or max_over_time(host_network_speed_bytes{instance=%q,device=%q}[7d])) / 125000` $labels.instance $labels.device $labels.instance $labels.device) }} instead of {{ (first .).Value }}{{ end }} Mbit/s.
             Replace the cable
           over: >-
             ${current_labels}

@@ -246,6 +246,12 @@ groups:
             )
             unless kube_cronjob_spec_suspend == 1
           )
+          # The first run after a success has not failed while it runs, for 18 hours.
+          unless (
+            max by (namespace, cronjob) (kube_cronjob_status_active > 0 and time() - kube_cronjob_status_last_schedule_time < 64800)
+            unless max by (namespace, cronjob) (${lasted} or changes(kube_cronjob_status_last_schedule_time[6h]) > 1)
+          )
+        condition: kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time
         identity: [namespace, cronjob]
         healthy: kube_cronjob_status_last_successful_time >= kube_cronjob_status_last_schedule_time
         removed: |-
