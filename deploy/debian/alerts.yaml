@@ -20,7 +20,7 @@
 #       laptop: {for: 2d, severity: warning}
 #   PiHot: on
 
-## Rules for other exporters: certificates, disks, gitops, hosts, kubernetes, stores, watchers, or all.
+## Rules about hosts, and for other exporters: certificates, disks, gitops, hosts, kubernetes, stores, watchers, or all.
 # house: [hosts]
 
 ## Whole files of optional alerts: backup, node, pi, quorum, or all.

@@ -15,6 +15,7 @@ pub mod review;
 mod schema;
 mod setting;
 mod source;
+mod unwatched;
 mod value;
 
 #[cfg(test)]

@@ -66,6 +66,10 @@ pub(super) enum Difference {
     Other(Option<PathBuf>),
 }
 
+fn is(labels: &Labels, name: &str, value: &str) -> bool {
+    labels.get(name).is_some_and(|found| found == value)
+}
+
 impl Group {
     fn settings(&self) -> impl Iterator<Item = &Labels> {
         self.rules.iter().filter(|rule| rule.name == SETTING).map(|rule| &rule.labels)
@@ -83,6 +87,20 @@ impl Loaded {
     /// The labels of the recorded settings.
     pub(super) fn settings(&self) -> impl Iterator<Item = &Labels> {
         self.groups.iter().flat_map(Group::settings)
+    }
+
+    /// Whether it evaluates this alert.
+    pub(super) fn has(&self, alert: &str) -> bool {
+        let mut rules = self.groups.iter().flat_map(|group| &group.rules);
+        rules.any(|rule| rule.name != SETTING && is(&rule.labels, "alertname", alert))
+    }
+
+    /// Whether a setting has switched an alert off for a host.
+    pub(super) fn is_off(&self, alert: &str, host: &str) -> bool {
+        let cases = || self.settings().filter(|case| is(case, "alertname", alert));
+        let own = cases().find(|case| case.get("host").is_some_and(|name| names_host(name, host)));
+        let case = own.or_else(|| cases().find(|case| !case.contains_key("host")));
+        case.is_some_and(|case| is(case, "setting", "off"))
     }
 
     /// Whether it loads a file of this folder.
@@ -167,7 +185,12 @@ fn witness(name: &str, alert: &Alert) -> (&'static str, &'static str, &'static s
         (Some(_), _) => ("backup_target_info", "instance", "target", " that watches backups"),
         (None, Some("node")) => ("quorum_member_info", "node", "cluster", " in a cluster"),
         _ if name.starts_with("KubeNode") => ("kube_node_status_condition", "node", "job", " in Kubernetes"),
-        _ if name.starts_with("Host") => ("node_time_seconds", "instance", "job", " with node_exporter"),
+        _ if name.starts_with("Host") => (
+            "{__name__=~\"host_name_info|node_time_seconds\"}",
+            "instance",
+            "job",
+            " with the host role or node_exporter",
+        ),
         _ => ("up", "instance", "job", ""),
     }
 }

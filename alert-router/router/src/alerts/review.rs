@@ -12,12 +12,14 @@ use super::list::applies_to;
 use super::prometheus::{Difference, Known, Loaded, Named, connect};
 use super::remark::{Remark, Verdict};
 use super::source::Source;
+use super::unwatched;
 use crate::api::Api;
 use crate::config::Config;
 
 const APPLY: &str = "Run `sudo gjallarhorn-router alerts apply`";
 
-/// Compares the settings with the rules of the Prometheus at `url`, or else with the usual folder. Nothing if there are no settings.
+/// Compares the settings with the rules of the Prometheus at `url`, or else with the usual folder. Also names the hosts
+/// for which an alert has no data.
 ///
 /// # Errors
 /// The program was built with damaged files.
@@ -26,9 +28,15 @@ pub async fn all(source: &Source, url: Option<&String>, config: &Config) -> Resu
         Ok(both) => both,
         Err(error) => return on_disk(source, &format!("{error:#}")).await,
     };
+    let mut remarks = in_prometheus(source, &api, &loaded).await?;
+    remarks.extend(unwatched::remarks(&api, &loaded).await);
+    Ok(remarks)
+}
+
+async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Vec<Remark>> {
     if source.file.is_none() && !loaded.uses(Path::new(FOLDER)) {
         // Settings of the chart, or of a file on another machine.
-        return unknown_names(&api, recorded_names(&loaded)).await;
+        return unknown_names(api, recorded_names(loaded)).await;
     }
     let has_settings = source.settings != Settings::default();
     let verdict = match loaded.difference(&source.rule_files()?)? {
@@ -42,7 +50,7 @@ pub async fn all(source: &Source, url: Option<&String>, config: &Config) -> Resu
             "Prometheus loads both {one} and {other}. Keep only the folder of `alerts apply` in its `rule_files`"
         ))),
     };
-    Ok(verdict.into_iter().chain(doubts(source, Some(&api)).await?).collect())
+    Ok(verdict.into_iter().chain(doubts(source, Some(api)).await?).collect())
 }
 
 async fn ask(url: Option<&String>, config: &Config) -> Result<(Api, Loaded)> {

@@ -60,8 +60,8 @@ const FREE: Chart = Chart {
     unit: "B",
     seconds: 7 * DAY,
     labels: &["instance", "device"],
-    value: "min(node_filesystem_avail_bytes{@})",
-    threshold: "clamp_max(min(node_filesystem_size_bytes{@}) * ${percent_free} / 100, ${gibibytes} * 2^30)",
+    value: "min(node_filesystem_avail_bytes{@} or host_filesystem_avail_bytes{@})",
+    threshold: "clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * ${percent_free} / 100, ${gibibytes} * 2^30)",
 };
 const BACKUP: Chart = Chart {
     alerts: &["BackupShrunk"],
@@ -140,7 +140,7 @@ pub static CHARTS: [Chart; 21] = [
     FREE,
     Chart {
         alerts: &["HostDiskFilling"],
-        threshold: "clamp_max(min(node_filesystem_size_bytes{@}) * (1 - ${percent} / 100), ${gibibytes} * 2^30)",
+        threshold: "clamp_max(min(node_filesystem_size_bytes{@} or host_filesystem_size_bytes{@}) * (1 - ${percent} / 100), ${gibibytes} * 2^30)",
         ..FREE
     },
     Chart {

@@ -3,6 +3,7 @@
 //! [`tiles`] has the queries and makes tiles of their answers, `judge` colours them, [`prometheus`] asks, and [`view`]
 //! makes the HTML. The script of the page keeps the clock and replaces the part that changes.
 
+mod basics;
 mod judge;
 mod numbers;
 pub mod prometheus;
@@ -24,7 +25,7 @@ use super::status;
 use crate::secrets::Secrets;
 use crate::shared::Shared;
 use prometheus::{Numbers, Prometheus};
-use read_back::ReadBack;
+use tiles::Details;
 use view::View;
 
 const STYLE: &str = include_str!("wall.css");
@@ -50,11 +51,11 @@ pub fn route(shared: &Arc<Shared>, secrets: &Arc<Secrets>, prometheus: &Arc<Opti
     Route::get("/wall", move |request| {
         let (shared, secrets, prometheus) = (shared.clone(), secrets.clone(), prometheus.clone());
         async move {
-            let (numbers, read_back) = match &*prometheus {
+            let (numbers, details) = match &*prometheus {
                 Some(prometheus) => prometheus.everything().await,
-                None => (Numbers::default(), ReadBack::default()),
+                None => (Numbers::default(), Details::default()),
             };
-            let part = secrets.scrub(&view::render_with(look(&shared, numbers), read_back));
+            let part = secrets.scrub(&view::render_with(look(&shared, numbers), details));
             answer(if request.head.query("part").is_some() { part } else { Page { part: &part }.to_string() })
         }
     })

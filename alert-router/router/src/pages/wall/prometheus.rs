@@ -6,8 +6,7 @@ use gjallarhorn_client::{Error, Settings};
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
-use super::read_back::ReadBack;
-use super::tiles::{Tile, queries, read_back, tiles};
+use super::tiles::{Details, Tile, details, queries, tiles};
 use crate::api::{self, Api};
 use crate::config::{Access, Config};
 use crate::secrets::Credentials;
@@ -36,7 +35,7 @@ pub struct Numbers {
 #[derive(Debug)]
 pub struct Prometheus {
     api: Api,
-    last: Mutex<Option<(Instant, (Numbers, ReadBack))>>,
+    last: Mutex<Option<(Instant, (Numbers, Details))>>,
 }
 
 impl Prometheus {
@@ -72,8 +71,8 @@ impl Prometheus {
         self.everything().await.0
     }
 
-    /// The same, and when the backups were read back.
-    pub(super) async fn everything(&self) -> (Numbers, ReadBack) {
+    /// The same, and the further lines of the tiles.
+    pub(super) async fn everything(&self) -> (Numbers, Details) {
         let mut last = self.last.lock().await;
         if let Some((at, numbers)) = &*last
             && at.elapsed() < FRESH
@@ -83,19 +82,19 @@ impl Prometheus {
         let answer = timeout(DEADLINE, self.ask()).await.unwrap_or_else(|_| Err("timeout".into()));
         let numbers = answer.unwrap_or_else(|reason| {
             let tiles = last.iter().flat_map(|(_, (numbers, _))| &numbers.tiles).map(Tile::unknown).collect();
-            (Numbers { tiles, problem: Some(format!("Prometheus cannot be reached ({reason}).")) }, ReadBack::default())
+            (Numbers { tiles, problem: Some(format!("Prometheus cannot be reached ({reason}).")) }, Details::default())
         });
         *last = Some((Instant::now(), numbers.clone()));
         numbers
     }
 
-    async fn ask(&self) -> Result<(Numbers, ReadBack), String> {
+    async fn ask(&self) -> Result<(Numbers, Details), String> {
         let mut responses = Vec::new();
         for query in queries() {
             responses.push(api::prometheus::query(&self.api, &query).await?);
         }
         let (tiles, has_rules) = tiles(&responses);
         let problem = (!has_rules).then(|| NO_RULES.to_owned());
-        Ok((Numbers { tiles, problem }, read_back(&responses)))
+        Ok((Numbers { tiles, problem }, details(&responses)))
     }
 }

@@ -12,7 +12,7 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 
 use super::prometheus::Prometheus;
-use super::tiles::{Series, State, Tile, queries, read_back, tiles};
+use super::tiles::{Series, State, Tile, details, queries, tiles};
 use super::view::{View, render, render_with};
 use super::{POLICY, Page};
 use crate::time::formatted;
@@ -108,7 +108,7 @@ fn with_counts(name: &str, counts: &[(&str, &str)], alerts: &[Value]) -> Option<
         responses[at].push(Series { metric, value: (9000.0, (*value).to_owned()) });
     }
     let tile = tiles(&responses).0.into_iter().find(|tile| tile.name == name)?;
-    Some((tile.state, render_with(view(Vec::new(), vec![tile]), read_back(&responses)).replace('\u{a0}', " ")))
+    Some((tile.state, render_with(view(Vec::new(), vec![tile]), details(&responses)).replace('\u{a0}', " ")))
 }
 
 #[test]
@@ -374,5 +374,19 @@ async fn numbers_are_shared_and_unknown_after_a_failure() {
     assert_eq!(later.tiles.len(), 6);
     for tile in later.tiles {
         assert!(tile.state == State::Unknown && tile.facts.values().all(|value| value.is_nan()), "{tile:?}");
+    }
+}
+
+#[test]
+fn a_host_shows_its_basics_and_is_not_green_without_its_disk() {
+    for (disk, words, state) in [("0.452", "disk 45\u{a0}%", State::Ok), ("NaN", "disk unknown", State::Unknown)] {
+        let mut responses = recorded(&[]);
+        let numbers = [("disk", disk), ("RAM", "0.3"), ("load", "1.26"), ("network", "2500000")];
+        let series = numbers
+            .map(|(name, value)| json!({"metric": {"instance": "pi-2:19134", "number": name}, "value": [0, value]}));
+        responses[queries().len() - 2] = serde_json::from_value(json!(series)).unwrap();
+        let tile = tiles(&responses).0.into_iter().find(|tile| tile.name == "pi-2").unwrap();
+        assert_eq!(details(&responses).basics.words(&tile), [words, "RAM 30\u{a0}%", "load 1.3", "2.5\u{a0}MB/s"]);
+        assert_eq!(tile.state, state);
     }
 }

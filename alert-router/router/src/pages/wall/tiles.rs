@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use super::basics::{self, Basics};
 use super::judge::{self, judge};
 use super::numbers::{QUERIES, Query};
 use super::read_back::{self, ReadBack};
@@ -15,12 +16,26 @@ pub use crate::api::prometheus::Series;
 /// All queries, the alerts last.
 #[must_use]
 pub fn queries() -> Vec<String> {
-    QUERIES.iter().map(Query::text).chain([read_back::QUERY, judge::QUERY].map(str::to_owned)).collect()
+    QUERIES
+        .iter()
+        .map(Query::text)
+        .chain([read_back::QUERY.to_owned(), basics::query(), judge::QUERY.to_owned()])
+        .collect()
 }
 
-/// When the backups were read back, from the responses to [`queries`].
-pub(super) fn read_back(responses: &[Vec<Series>]) -> ReadBack {
-    responses.get(QUERIES.len()).map(|response| ReadBack::of(response)).unwrap_or_default()
+/// What the tiles show besides their facts.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Details {
+    pub(super) read_back: ReadBack,
+    pub(super) basics: Basics,
+}
+
+/// From the responses to [`queries`].
+pub(super) fn details(responses: &[Vec<Series>]) -> Details {
+    match responses.get(QUERIES.len()..) {
+        Some([read_back, basics, ..]) => Details { read_back: ReadBack::of(read_back), basics: Basics::of(basics) },
+        _ => Details::default(),
+    }
 }
 
 /// Makes the tiles from the responses to [`queries`], the worst first. Also returns whether alerts can fire: the Watchdog has passed
@@ -31,15 +46,16 @@ pub fn tiles(responses: &[Vec<Series>]) -> (Vec<Tile>, bool) {
     for (query, series) in QUERIES.iter().zip(responses) {
         series.iter().for_each(|one| add(&mut tiles, query, one));
     }
-    let alerts = responses.get(QUERIES.len() + 1).map_or(&[][..], Vec::as_slice);
+    let alerts = responses.get(QUERIES.len() + 2).map_or(&[][..], Vec::as_slice);
     // The Watchdog of kube-prometheus-stack has the severity `none`, and says nothing about our rules.
     let has = |alert: &Series, label: &str, value: &str| alert.metric.get(label).is_some_and(|found| found == value);
     let watchdog =
         || alerts.iter().filter(|alert| has(alert, "alertname", "Watchdog") && has(alert, "severity", "info"));
     let has_rules = watchdog().any(|alert| has(alert, "alertstate", "firing"))
         && watchdog().any(|alert| has(alert, "alert_state", "fault"));
+    let basics = details(responses).basics;
     for tile in tiles.values_mut() {
-        let best = if has_rules { State::Ok } else { State::Unknown };
+        let best = if has_rules && !basics.lacks_a_number(tile) { State::Ok } else { State::Unknown };
         tile.state = tile.facts.iter().map(|(fact, value)| fact.state(*value)).fold(best, State::max);
     }
     judge(&mut tiles, alerts);

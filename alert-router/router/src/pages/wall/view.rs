@@ -3,9 +3,8 @@
 use askama::Template;
 use gjallarhorn_engine::{FiringGroup, Severity, Timestamp};
 
-use super::read_back::ReadBack;
 use super::reasons::{self, Reason};
-use super::tiles::{Fact, Kind, State, Tile};
+use super::tiles::{Details, Fact, Kind, State, Tile};
 use crate::pages::problems::{Problem, facts_about, page_path, problems, without_mark};
 use crate::pages::{close, runbooks};
 use crate::time::{span, time_of_day};
@@ -38,7 +37,7 @@ pub struct View {
 #[template(path = "pages/wall/view.html")]
 struct Part {
     view: View,
-    read_back: ReadBack,
+    details: Details,
     problems: Vec<Problem>,
     /// Why each tile has its colour.
     reasons: Vec<Vec<Reason>>,
@@ -49,10 +48,10 @@ struct Part {
 /// Renders the page: the newest critical alert comes first.
 #[must_use]
 pub fn render(view: View) -> String {
-    render_with(view, ReadBack::default())
+    render_with(view, Details::default())
 }
 
-pub(super) fn render_with(mut view: View, read_back: ReadBack) -> String {
+pub(super) fn render_with(mut view: View, details: Details) -> String {
     let groups = std::mem::take(&mut view.alerts);
     let has_problems = groups.iter().any(|group| group.severity > Severity::Info);
     // The router's own line says more about such an alert.
@@ -60,7 +59,7 @@ pub(super) fn render_with(mut view: View, read_back: ReadBack) -> String {
     let reasons = view.tiles.iter().take(SHOWN).map(|tile| reasons::of(tile, &groups)).collect();
     let problems = problems(groups);
     let (state, title) = title(&view, &problems);
-    Part { view, read_back, problems, reasons, state, title }.to_string()
+    Part { view, details, problems, reasons, state, title }.to_string()
 }
 
 impl State {
@@ -122,7 +121,7 @@ fn place_and_text(alert: &FiringGroup) -> (Option<String>, String) {
 }
 
 /// The facts on a tile.
-fn words(tile: &Tile, read_back: &ReadBack) -> Vec<String> {
+fn words(tile: &Tile, details: &Details) -> Vec<String> {
     if tile.is_down() {
         return vec!["no answer".into()];
     }
@@ -138,8 +137,12 @@ fn words(tile: &Tile, read_back: &ReadBack) -> Vec<String> {
     let words = tile.facts.iter().filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value));
     let ago =
         |age: f64| if age.is_finite() { format!("read back {} ago", seconds(age)) } else { "never read back".into() };
-    let words: Vec<_> = words.chain(read_back.age(tile).map(ago)).collect();
-    if words.is_empty() { vec![if tile.kind == Kind::Pool { "online" } else { "up" }.into()] } else { words }
+    let words: Vec<_> = words.chain(details.read_back.age(tile).map(ago)).collect();
+    if words.is_empty() && details.basics.words(tile).is_empty() {
+        vec![if tile.kind == Kind::Pool { "online" } else { "up" }.into()]
+    } else {
+        words
+    }
 }
 
 fn fact(kind: Kind, fact: Fact, value: f64) -> Option<String> {

@@ -10,7 +10,7 @@ use crate::alerts::{self, Source, review};
 use crate::config::Config;
 use crate::verbs::cli::CheckOptions;
 
-/// Says nothing if there are no settings.
+/// Says nothing if there are no settings, and every host has data for its alerts.
 pub(super) fn look(config: &Config, file: Option<&Path>, flags: &CheckOptions) -> Vec<Finding> {
     let source = match Source::find(&alerts::beside(file)) {
         Ok(source) => source,

@@ -6,6 +6,7 @@ use anyhow::Result;
 use gjallarhorn_setup::disk;
 
 use super::daemon::{ALERTMANAGER, PROMETHEUS};
+use crate::alerts::SETTINGS;
 
 const OF_PROMETHEUS: &str = "\
 # Written by `gjallarhorn-router setup`, which keeps what you change here.
@@ -30,7 +31,22 @@ pub(super) fn before_install(package: &str) -> Result<()> {
         _ if package == ALERTMANAGER.package => ("/etc/prometheus/alertmanager.yml", OF_ALERTMANAGER),
         _ => return Ok(()),
     };
-    if Path::new(path).exists() { Ok(()) } else { disk::replace(Path::new(path), text, disk::PUBLIC) }
+    if Path::new(path).exists() {
+        return Ok(());
+    }
+    if package == PROMETHEUS.package {
+        switch_on_host_rules()?;
+    }
+    disk::replace(Path::new(path), text, disk::PUBLIC)
+}
+
+/// A new Prometheus has no rules about hosts that ours could repeat. Settings that a person has edited stay as they are.
+fn switch_on_host_rules() -> Result<()> {
+    const SHIPPED: &str = include_str!("../../../../../../deploy/debian/alerts.yaml");
+    if disk::read(Path::new(SETTINGS))?.as_deref() != Some(SHIPPED) {
+        return Ok(());
+    }
+    disk::replace(Path::new(SETTINGS), &SHIPPED.replace("\n# house: ", "\nhouse: "), disk::PUBLIC)
 }
 
 /// Whether a text is one of these, with no line of a person.

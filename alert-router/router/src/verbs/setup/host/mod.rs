@@ -94,9 +94,11 @@ pub(super) fn set_up(config_file: &Path, old: &Config, options: &Options, flags:
         hosts.extend(hosts::if_it_answers("127.0.0.1"));
     }
     let missing = Missing::find(old, is_first, flags.partner.is_some())?;
-    let rules = prometheus::rules(Path::new(alerts::SETTINGS))?;
+    // A mistake in the settings stops it before anything is installed.
+    alerts::Source::find(Path::new(alerts::SETTINGS))?;
     let (mut new, setup) = router::ask(config_file, old, options, flags)?;
     let installed = missing.provide(flags)?;
+    let rules = prometheus::rules(Path::new(alerts::SETTINGS))?;
 
     let find = |program| match Daemon::find(program, old) {
         absent if flags.dry_run && absent.unit.pid.is_none() => Ok(absent),
