@@ -66,15 +66,39 @@ terms:
     ALERTS{@host,alertstate="pending",severity=~"critical|warning"}
     or gjallarhorn:alert:state{@host,alert_state=~"fault|no_data",severity=~"critical|warning"}
     unless ignoring (alertstate, alert_id, alert_group, alert_state) ALERTS{alertstate="firing"}
+  ranked: >-
+    label_join(6 * @without_data(critical) or 4 * @without_data(.*), "was", "", "severity")
+    or ignoring (was) (7 * @firing(critical) or 5 * @firing(warning) or 3 * @firing(.*))
+    or ignoring (was) 2 * group without () (@pending)
+  placed: >-
+    label_join(
+      %1, "where", " ", "instance", "ups", "pool", "device", "mountpoint", "namespace", "name", "app", "pod", "persistentvolumeclaim",
+      "cronjob", "target", "item", "role", "source", "check", "node", "cluster"
+    )
+  # `explained` is made of rules/inhibitions.yaml. It has the alerts that another one explains.
   alerts: >-
-    max by (alertname, alert, cluster, where, was) (label_join(label_join(
-      label_join(6 * @without_data(critical) or 4 * @without_data(.*), "was", "", "severity")
-      or ignoring (was) (7 * @firing(critical) or 5 * @firing(warning) or 3 * @firing(.*))
-      or ignoring (was) 2 * group without () (@pending),
-      "where", " ", "instance", "ups", "pool", "device", "namespace", "name", "app", "pod", "persistentvolumeclaim", "cronjob",
-      "target", "item", "role", "source", "check", "node", "cluster"
-    ), "alert", "", "alertname"))
+    max by (alertname, alert, cluster, where, was) (label_join(@placed(@ranked), "alert", "", "alertname"))
     or on () label_replace(0 * group(@proven) unless on () @gaps(.*), "alert", "-", "", "")
+
+  # Hosts, from the host role or else from node_exporter.
+
+  # The hosts on which the rules see the fault of the alerts %1, by the user's own thresholds.
+  at_fault: group by (instance) (gjallarhorn:alert:state{alertname=~"%1",alert_state="fault"})
+  # As in HostMemoryLow: the ARC above its minimum is free.
+  memory_free: >-
+    @scraped(host_memory_usable_bytes) / host_memory_size_bytes
+    or on (instance)
+    (node_memory_MemAvailable_bytes + clamp_min(node_zfs_arc_size - node_zfs_arc_c_min, 0) or node_memory_MemAvailable_bytes)
+    / @scraped(node_memory_MemTotal_bytes)
+  # The least free part of a system disk: of the series that end in %1 and %2.
+  disk_free: >-
+    min by (instance) (
+      @scraped(host_filesystem_%1{mountpoint=~"/|/var|/var/.*"}) / host_filesystem_%2
+      or on (instance) @scraped(node_filesystem_%1{mountpoint="/"}) / (node_filesystem_%2 > 0)
+    )
+  traffic: >-
+    sum by (instance) (rate(host_network_%1_bytes_total[10m]))
+    or sum by (instance) (rate(node_network_%2_bytes_total{device=~"en.*|eth.*|wl.*"}[10m]))
 
   # Pools and backups. %1 is `@` or `@host`.
 

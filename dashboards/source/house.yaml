@@ -32,16 +32,11 @@ rows:
       - kind: table
         title: Alerts
         about: >-
-          The most severe first, silenced ones too. "no data" is an alert whose fault can be neither seen nor ruled out now. "pending" has
-          not lasted long enough.
-        size: [24, 7]
-        ask:
-          # A lost quorum explains the alerts about its voters.
-          - expr: >-
-              @alerts unless on (alertname, cluster) (
-                ALERTS{alertname=~"QuorumNoTolerance|Ha[A-Z].*|Voter.*"}
-                and on (cluster) ALERTS{alertname="QuorumLost",alertstate="firing"}
-              )
+          Causes come first, the most severe at the top, and then the alerts that they explain. Silenced alerts are listed too. "no data"
+          is an alert whose fault can be neither seen nor ruled out now. "pending" has not lasted long enough.
+        size: [24, 10]
+        last: on (alertname, where) (@placed(@explained) or @placed(@ranked) < 4)
+        ask: [{expr: "@alerts"}]
         columns:
           - of: A
             as: State
@@ -95,24 +90,54 @@ rows:
       - kind: table
         title: Hosts
         about: >-
-          Whether its exporters respond, free space on the disk of the system, free memory, and the hottest sensor. All but the first need
-          node_exporter.
+          Whether its exporters respond, and what the alerts about hosts see. Space and inodes are those of the system disk. ZFS' cache
+          counts as free memory. Of node_exporter's sensors, only those with a limit count.
         size: [24, 7]
         by: [instance]
         ask:
           - expr: >-
-              min by (instance) (@responds) + max by (instance) (@responds)
-          - {expr: 'min by (instance) (@scraped(node_filesystem_avail_bytes{mountpoint="/"}) / node_filesystem_size_bytes)'}
-          - {expr: "min by (instance) (@scraped(node_memory_MemAvailable_bytes) / node_memory_MemTotal_bytes)"}
-          - {expr: "max by (instance) (@scraped(node_hwmon_temp_celsius) or @scraped(rpi_temperature_celsius))"}
-          - {expr: "time() - max by (instance) (@scraped(node_boot_time_seconds))"}
+              max by (instance) (@responds) == 0
+              or @at_fault(HostDiskFull)
+              or 2 * @at_fault(HostDiskReadOnly)
+              or 3 * @at_fault(HostDiskFilling|HostInodesLow)
+              or 4 * @at_fault(HostMemoryLow|HostOutOfMemory)
+              or 5 * @at_fault(HostTooHot|PiTooHot)
+              or 6 + min by (instance) (@responds)
+          - {expr: "@disk_free(avail_bytes; size_bytes)"}
+          - {expr: "min by (instance) (@memory_free)"}
+          - {expr: "@disk_free(files_free; files)"}
+          - {expr: "max by (instance) (@scraped(host_load) or @scraped(node_load5))"}
+          - expr: >-
+              max by (instance) (
+                @scraped(node_hwmon_temp_celsius) and (node_hwmon_temp_crit_celsius > 40) < 130 or @scraped(rpi_temperature_celsius)
+              )
+          - {expr: "min by (instance) (@scraped(host_boot_age_seconds) or on (instance) time() - @scraped(node_boot_time_seconds))"}
         columns:
-          - {of: A, as: Responds, words: {0: "NO red", 1: "partly orange", 2: "yes green"}}
+          - of: A
+            as: State
+            words:
+              {0: no answer red, 1: disk full red, 2: read-only orange, 3: disk low orange, 4: RAM low orange, 5: too hot orange,
+               6: partly up orange, 7: up green}
           - {of: instance, as: Host}
-          - {of: B, as: Disk free, unit: percentunit, steps: [red, orange 0.1, green 0.2]}
-          - {of: C, as: Memory free, unit: percentunit, steps: [red, green 0.05]}
-          - {of: D, as: Hottest, unit: celsius, steps: [green, orange 80, red 90]}
-          - {of: E, as: Up for, unit: s}
+          - {of: B, as: Disk free, unit: percentunit}
+          - {of: C, as: RAM free, unit: percentunit}
+          - {of: D, as: Inodes free, unit: percentunit}
+          - {of: E, as: Load}
+          - {of: F, as: Hottest, unit: celsius}
+          - {of: G, as: Up for, unit: s}
+      - kind: lines
+        title: Load
+        about: Processes that run or wait for a CPU or a disk, as an average of five minutes. Compare it with the number of CPUs.
+        size: [12, 7]
+        ask: [{expr: "max by (instance) (host_load or node_load5)", legend: "{{instance}}"}]
+      - kind: lines
+        title: Network traffic
+        about: Of all network cards of a host, as an average of ten minutes.
+        size: [12, 7]
+        unit: Bps
+        ask:
+          - {expr: "@traffic(received; receive)", legend: "{{instance}} in"}
+          - {expr: "@traffic(sent; transmit)", legend: "{{instance}} out"}
 
   - row: Data
     panels:
@@ -133,8 +158,8 @@ rows:
             words: {0: ONLINE green, 1: exported orange, 2: DEGRADED orange, 3: STALLED red, 4: MISSING red, 5: SUSPENDED red, 6: unavailable red}
           - {of: instance, as: Host}
           - {of: pool, as: Pool}
-          - {of: B, as: Can lose, steps: [red, green 1]}
           - {of: C, as: Full, unit: percentunit, steps: [green, orange 0.9, red 0.95]}
+          - {of: B, as: Can lose, steps: [red, green 1]}
       - kind: table
         title: Backups
         about: When the next good backup must be there, and how old the last one is.

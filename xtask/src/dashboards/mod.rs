@@ -7,6 +7,7 @@
 pub mod colours;
 pub mod file;
 pub mod grafana;
+mod inhibitions;
 mod missing;
 pub mod panel;
 pub mod source;
@@ -27,6 +28,7 @@ use crate::{Generated, tree};
 pub fn generate(root: &Path) -> Result<Generated> {
     let (folder, sources) = (root.join("dashboards"), root.join("dashboards/source"));
     let common = terms::Common::parse(&tree::read(&sources.join("common.yml"))?)?;
+    let common = common.with("explained", inhibitions::explained(&tree::read(&root.join("rules/inhibitions.yaml"))?)?);
     let problems = problems(&root.join("rules"))?;
     let render = |name: &Path| -> Result<_> {
         let dashboard = source::Dashboard::parse(&tree::read(&sources.join(name))?)?.with_problems(&problems);
