@@ -1,7 +1,7 @@
 #!/bin/bash
 # packages.sh PROGRAMS FOLDER [CHECKOUT]: pack the two programs in PROGRAMS, such as target/debug, as Debian packages in FOLDER.
 #
-# That takes seconds, where `make package` takes half an hour. CHECKOUT has the units and scripts of another version.
+# That takes seconds, where `make deb` takes minutes. CHECKOUT has the units and scripts of another version.
 # The tests of whole hosts take their packages from GJALLARHORN_DIST.
 set -euo pipefail
 [ $# -ge 2 ] || { sed -n '2,5s/^# \{0,1\}//p' "$0" >&2; exit 64; }

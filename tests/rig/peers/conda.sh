@@ -2,7 +2,7 @@
 # conda.sh PROGRAM ARG...: run a program that Debian lacks, as conda-forge built it. `conda.sh which PROGRAM` prints its path.
 #
 # PROGRAM: minio, mc, rclone, etcd, coredns, the parts of Kubernetes (kube-*, kubelet, kubectl), helm, kubeseal, flux, argocd (which also
-# contains the servers), valkey-server (its cache), docker-compose, cargo-nextest, cargo-deny, ruff, mypy and actionlint.
+# contains the servers), valkey-server (its cache), cargo-nextest, cargo-deny, ruff, mypy and actionlint.
 # It is unpacked into ${GJALLARHORN_CACHE:-~/.cache/gjallarhorn}/conda when it is not there yet; nothing is installed. Needs micromamba.
 # The program replaces this process.
 # shellcheck source=tests/rig/peers/cache.sh
@@ -18,7 +18,6 @@ case ${1:-} in
   kubectl) package=kubernetes-client=1.34.3 ;;
   helm) package=kubernetes-helm=3.17.3 ;;
   kubeseal) package=kubeseal=0.27.1 ;;
-  docker-compose) package=docker-compose=5.5.1 ;;
   rclone) package=rclone=1.73.3 ;;
   cargo-nextest) package=cargo-nextest=0.9.132 ;;
   cargo-deny) package=cargo-deny=0.19.0 ;;

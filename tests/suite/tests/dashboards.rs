@@ -20,7 +20,10 @@ const ALERTS: &str = "families:
   - name: ALERTS
     from: prometheus
     version: 2.42.0
-    labels: {alertname: any, alertstate: [pending, firing], severity: any, job: any, instance: any, cluster: any}
+    labels:
+      {alertname: any, alertstate: [pending, firing], severity: any, job: any, instance: any, cluster: any, node: any, pool: any, vdev: any,
+       state: any, role: any, source: any, namespace: any, persistentvolumeclaim: any, check: any, target: any, item: any, part: any,
+       type: any, data: any, ups: any, device: any, condition: any, told_by: any, serial: any, app: any, file: any}
   - name: gjallarhorn:alert:state
     from: rules
     version: this checkout

@@ -6,6 +6,7 @@ pub(crate) mod coverage;
 mod datasets;
 mod disks;
 mod documents;
+mod first_day;
 mod install;
 mod libzetta;
 mod record;

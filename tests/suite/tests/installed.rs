@@ -12,7 +12,7 @@ use gjallarhorn_rig::debian::Debian;
 use gjallarhorn_rig::discord::{Limits, Message, Peer};
 use gjallarhorn_rig::guest::Guest;
 use gjallarhorn_rig::pi::Pi;
-use gjallarhorn_rig::place::{checkout, free_port};
+use gjallarhorn_rig::place::{checkout, free_port, temporary};
 use gjallarhorn_rig::process::Program;
 use gjallarhorn_rig::terminal::Terminal;
 use gjallarhorn_rig::wait::until;
@@ -163,6 +163,24 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         "it did not end well"
     );
     Ok(screen)
+}
+
+/// Fills the disk at `/var/data`.
+pub(crate) const FILL: &str = "cat /dev/zero >/var/data/large || sync -f /var/data";
+
+/// Gives a container a small ext4 file system, which it mounts at each boot. Its own root is an overlay.
+pub(crate) fn add_disk(host: &Debian, point: &str) -> Result<()> {
+    let (folder, name) = (temporary()?, format!("disk{}", point.replace('/', "-")));
+    Program::new("mke2fs", "mke2fs").args(["-q", "-t", "ext4", &name, "32M"]).within(folder.path()).run(TIMEOUT)?;
+    host.put(&folder.path().join(&name), "/root")?;
+    host.shell(&format!(
+        "echo 'mknod /dev/loop-control c 10 237; for n in $(seq 0 63); do mknod /dev/loop$n b 7 $n; done
+          mount --mkdir -o loop /root/{name} {point}' >{name}.sh
+        printf '%s\\n' [Unit] DefaultDependencies=no Before=sysinit.target [Service] Type=oneshot RemainAfterExit=yes \
+          'ExecStart=/bin/sh /root/{name}.sh' [Install] WantedBy=sysinit.target >/etc/systemd/system/{name}.service
+        systemctl enable --now {name}"
+    ))
+    .map(drop)
 }
 
 /// Types a command on a terminal and answers its questions. Returns the screen.

@@ -6,6 +6,7 @@ mod compose;
 mod dmz;
 mod existing;
 mod fresh;
+mod full_disk;
 mod two;
 
 use std::time::Duration;

@@ -18,7 +18,7 @@ use anyhow::{Result, ensure};
 use gjallarhorn_rig::peer::given;
 use gjallarhorn_rig::wait::{never, unix_now, until};
 
-use crate::installed::{packages, packages_in};
+use crate::installed::{add_disk, packages, packages_in};
 use events::{Event, Fault, Host, Kind, Start};
 use house::House;
 use judge::{History, Outage, Period};
@@ -51,6 +51,19 @@ mod long {
     }
 
     #[test]
+    #[ignore = "needs root and the packages, and takes 15 minutes"]
+    fn a_full_disk_rings_once_over_a_reboot_and_an_upgrade() -> Result<()> {
+        let mut life = Life::begin("trixie", packages("amd64")?)?;
+        add_disk(life.house.host(Host::Monitor), "/var/data")?;
+        let reboot = || Event::Reboot(Start { host: Host::Monitor, address_after: 6 });
+        let full = Event::Fail(Fault { host: Host::Monitor, kind: Kind::DiskFull });
+        life.live(&[full, reboot(), Event::AllTold, reboot(), Event::Upgrade(Host::Monitor), Event::Pause(240)])?;
+        let rings = life.house.phone.lines().into_iter().filter(|line| line.rang && line.text.contains("system disk"));
+        ensure!(rings.count() == 2, "not one message on Discord and one mail");
+        Ok(())
+    }
+
+    #[test]
     #[ignore = "needs root, the packages and GJALLARHORN_RELEASES, and takes an hour"]
     fn after_an_upgrade_from_the_last_release() -> Result<()> {
         let release = PathBuf::from(given("GJALLARHORN_RELEASES")?).join("f97d868a");
@@ -78,7 +91,8 @@ mod first_minute {
         life.live(&[Event::Pause(60), reboot, lost])?;
         ensure!(life.house.open_ports()? == ["19134", "19193"], "open: {:?}", life.house.open_ports()?);
         let said = life.house.check()?;
-        ensure!(!said.contains("warning"), "{said}");
+        // The recorded machines have no file systems.
+        ensure!(!said.replace("warning: no data from odin, pi-2, pi-3 ", "").contains("warning"), "{said}");
         Ok(())
     }
 

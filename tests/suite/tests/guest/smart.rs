@@ -6,14 +6,14 @@ use gjallarhorn_rig::place::checkout;
 use super::*;
 
 const UNITS: [&str; 3] = ["gjallarhorn-exporter.service", "gjallarhorn-smart.service", "gjallarhorn-smart.timer"];
-const ROLES: &str = "--role zfs --role smart";
+pub(super) const ROLES: &str = "--role zfs --role smart";
 const FAILING: &str = "/dev/disk/by-id/nvme-QEMU_NVMe_Ctrl_RIGNVMEK7PZ";
 const GOOD: &str = "/dev/disk/by-id/nvme-QEMU_NVMe_Ctrl_RIGNVMEGOOD";
 /// ZfsDeviceErrors waits two minutes.
 const ERRORS_TIMEOUT: Duration = Duration::from_secs(900);
 
 /// Installs the exporter, its units and Debian's smartctl.
-fn install(guest: &Guest) -> Result<()> {
+pub(super) fn install(guest: &Guest) -> Result<()> {
     guest.put(&Package::unpack("smartmontools")?.file("sbin/smartctl"), "/usr/sbin/smartctl")?;
     guest.put(&program("gjallarhorn-exporter")?, "/usr/bin/gjallarhorn-exporter")?;
     for unit in UNITS {

@@ -1,110 +1,95 @@
-//! `deploy/compose` without a container engine: Compose reads the file, and Debian's servers and our programs are then run on one
-//! host with its commands, files and names. Grafana is not run.
+//! `deploy/compose` and both images in Debian's Docker, with the commands of docs/containers.md.
+//!
+//! The images of Prometheus and Alertmanager are made of Debian's packages, so no registry is needed. Grafana is not run.
 
-use anyhow::{Context, Result, ensure};
-use gjallarhorn_rig::debian::{Debian, TIMEOUT};
-use gjallarhorn_rig::peer::provide;
+use anyhow::{Context, Result};
+use gjallarhorn_rig::debian::{Debian, NETWORK};
+use gjallarhorn_rig::discord::{Limits, Peer};
 use gjallarhorn_rig::place::checkout;
-use gjallarhorn_rig::process::Program;
 use gjallarhorn_suite::tree;
-use serde_json::Value;
 
 use super::Home;
 
-/// In the order of their start, with the program that their image runs.
-const SERVICES: [(&str, &str); 5] = [
-    ("rules", "gjallarhorn-router"),
-    ("dashboards", "gjallarhorn-router"),
-    ("router", "gjallarhorn-router"),
-    ("alertmanager", "prometheus-alertmanager"),
-    ("prometheus", "prometheus"),
-];
+/// Docker changes settings of the host's own network, and its overlays cannot lie on the overlay that is the host's root.
+const DOCKER: &str = "mount --bind /proc/sys/net /proc/sys/net; mount -o remount,bind,rw /proc/sys/net
+mount --mkdir -t tmpfs tmpfs /var/lib/docker
+apt-get update; apt-get install --yes --no-install-recommends docker.io docker-cli docker-compose";
+const SERVERS: &str = r#"for package in prometheus prometheus-alertmanager; do
+  name=${package#*-}
+  dpkg-deb --extract /srv/packages/${package}_*.deb $name
+  cp --parents --dereference /lib/x86_64-linux-gnu/libc.so.6 /lib64/ld-linux-x86-64.so.2 $name
+  install -d -o nobody $name/$name
+  tar -C $name -c . | docker import -c "ENTRYPOINT [\"/usr/bin/$package\"]" -c 'USER 65534:65534' - \
+    $(grep -o "[^ ]*/$name:v.*" deploy/compose/compose.yaml)
+done
+cd deploy/compose
+echo '    allow_http_loopback: true' >>router.yaml
+echo 'services: {grafana: {profiles: [never]}, prometheus: {pull_policy: never}, alertmanager: {pull_policy: never}}' >compose.override.yaml"#;
+/// Only a server on loopback may be without TLS, so the fake Discord gets a port there.
+const FORWARD: &str = "systemd-run nsenter --net --target $(docker inspect --format '{{.State.Pid}}' gjallarhorn-router-1) \
+  systemd-socket-activate --listen 127.0.0.1:PORT /usr/lib/systemd/systemd-socket-proxyd";
 
-fn texts(list: &Value) -> impl Iterator<Item = &str> {
-    list.as_array().into_iter().flatten().filter_map(Value::as_str)
-}
-
-/// The commands that give the host the files and folders of a service.
-fn mounts(service: &Value, folder: &str) -> String {
-    let mount = |volume: &Value| {
-        let [source, target] = ["source", "target"].map(|key| volume[key].as_str().unwrap_or_default());
-        match source.strip_prefix(folder) {
-            Some(path) => format!("rm -rf {target}; mkdir -p $(dirname {target}); cp -r compose{path} {target}\n"),
-            // A new volume has the owner of its folder in the image, if that has one.
-            None if service["user"].is_null() && volume["read_only"].is_null() => {
-                format!("install -d -o nobody {target}\n")
-            }
-            None => format!("mkdir -p {target}\n"),
-        }
-    };
-    let secret =
-        |secret: &Value| format!("install -D -m 644 compose/secrets/{} {}\n", secret["source"], secret["target"]);
-    let all = |key: &str| service[key].as_array().into_iter().flatten();
-    all("volumes").map(mount).chain(all("secrets").map(secret)).collect()
+/// The commands of a page that contain a word.
+fn commands(page: &str, word: &str) -> Result<String> {
+    let page = tree::read(&checkout().join(page))?;
+    let lines = page.lines().filter_map(|line| line.strip_prefix("    ").or(line.strip_prefix("#   ")));
+    let found = lines.filter(|line| line.contains(word)).collect::<Vec<_>>().join("\n");
+    Some(found).filter(|found| !found.is_empty()).with_context(|| format!("no command has `{word}`"))
 }
 
 fn start_exporter_as_on_truenas(host: &Debian) -> Result<()> {
-    let page = tree::read(&checkout().join("docs/proxmox-truenas.md"))?;
-    let command = page.lines().find(|line| line.starts_with("    systemd-run ")).context("the command for TrueNAS")?;
     host.shell(
         "dpkg-deb --extract dist/gjallarhorn-exporter_*.deb package; install -D -t /mnt/tank/apps package/usr/bin/*",
     )?;
-    host.shell(command).map(drop)
+    host.shell(&commands("docs/proxmox-truenas.md", "systemd-run ")?).map(drop)
 }
 
 #[test]
-#[ignore = "needs root, micromamba and `make package`"]
-fn the_files_of_compose_carry_alerts_to_the_router() -> Result<()> {
-    let folder = checkout().join("deploy/compose");
-    let compose = Program::new("compose", provide("conda.sh", &["which", "docker-compose"])?).within(&folder);
-    let model: Value = serde_json::from_str(&compose.args(["config", "--format", "json"]).run(TIMEOUT)?)?;
-    let image = model["services"]["router"]["image"].as_str().context("an image")?;
-    ensure!(
-        image.ends_with(concat!("/gjallarhorn-router:", env!("CARGO_PKG_VERSION"))),
-        "{image} is not of this version"
-    );
-
-    // A file that is mounted alone keeps its old content when an editor replaces it.
-    let mut mounted = model["services"]["router"]["volumes"].as_array().context("the volumes of the router")?.iter();
-    ensure!(!mounted.any(|volume| volume["source"].as_str().is_some_and(|path| folder.join(path).is_file())));
-
-    let home = Home::boot("trixie", 2)?;
-    let host = home.first();
-    start_exporter_as_on_truenas(&home.hosts[1])?;
-    host.put(&folder, "/root")?;
-    host.shell(
-        "apt-get update; apt-get install --yes --no-install-recommends prometheus prometheus-alertmanager
-        systemctl stop prometheus prometheus-alertmanager
-        dpkg-deb --extract dist/gjallarhorn-router_*.deb package; cp package/usr/bin/* /usr/bin/
-        echo 127.0.0.1 router alertmanager prometheus >>/etc/hosts",
-    )?;
-    let manual = tree::read(&checkout().join("docs/containers.md"))?;
-    let secrets: Vec<&str> =
-        manual.lines().filter(|line| line.starts_with("    ") && line.contains("secrets")).collect();
-    host.shell(&format!(
-        "cd compose\n{}",
-        secrets.join("\n").replace("https://discord.com/api/webhooks/ID/TOKEN", &home.discord.url())
-    ))?;
-    host.shell("echo '    allow_http_loopback: true' >>compose/router.yaml")?;
-    for (name, program) in SERVICES {
-        let service = &model["services"][name];
-        let command = texts(&service["command"]).collect::<Vec<_>>().join(" ");
-        let how =
-            if service["user"].is_null() { "--uid=nobody" } else { "--wait --pipe --property=PrivateNetwork=yes" };
-        let mounts = mounts(service, &folder.display().to_string());
-        home.says(&format!("{mounts}systemd-run --unit=compose-{name} {how} {program} {command}"), 0, &[])?;
+#[ignore = "needs root and `make package`"]
+fn compose_carries_an_alert_to_the_phone_in_docker() -> Result<()> {
+    let mut home = Home::boot("trixie+docker", 3)?;
+    let address = format!("{NETWORK}.1:0").parse()?;
+    home.discord = home.switch.beside(|| Peer::start_at(address, Limits::documented()))?;
+    let (host, manual) = (home.first(), |word| commands("docs/containers.md", word));
+    let compose = |command: &str, parts: &[&str]| home.says(&format!("cd deploy/compose; {command}"), 0, parts);
+    home.install_with_pool(1, "healthy")?;
+    start_exporter_as_on_truenas(&home.hosts[2])?;
+    for program in ["exporter", "router"] {
+        let image = format!("dist/gjallarhorn-{program}_{}.oci.tar", env!("CARGO_PKG_VERSION"));
+        host.put(&checkout().join(image), "/root/dist")?;
     }
-    host.shell(&mounts(&model["services"]["grafana"], &folder.display().to_string()))?;
-    home.says(
-        "ls $(sed -n 's/.*{path: \\(.*\\)}/\\1/p' /etc/grafana/provisioning/dashboards/*)",
-        0,
-        &["gjallarhorn-zfs.json"],
+    host.put(&checkout().join("deploy/compose"), "/root/deploy")?;
+    host.shell(DOCKER)?;
+    host.shell(SERVERS)?;
+
+    home.says(&manual("docker load")?, 0, &["Loaded image"])?;
+    home.says(&manual("docker run")?, 0, &[])?;
+    home.until("curl -s 127.0.0.1:19134/metrics", |page| page.contains("\nhost_filesystem_avail_bytes{"))?;
+    let url = home.discord.url().replace(&format!("{NETWORK}.1"), "127.0.0.1");
+    let secrets = manual("secrets")?.replace("https://discord.com/api/webhooks/ID/TOKEN", &url);
+    host.shell(&format!("cd deploy/compose\n{secrets}"))?;
+    let hosts = format!("host.docker.internal pi-1 {NETWORK}.3 odin {NETWORK}.4 pi-2");
+    compose(
+        &format!(
+            "printf -- '- {{targets: [\"%s:19134\"], labels: {{instance: %s}}}}\\n' {hosts} >prometheus/hosts.yml"
+        ),
+        &[],
     )?;
-    home.says("promtool check config /etc/prometheus/prometheus.yml && amtool check-config /etc/alertmanager/alertmanager.yml", 0, &[])?;
+    compose(&manual("compose up")?, &[])?;
+    let discord = home.discord.address();
+    host.shell(&format!("{} {discord}", FORWARD.replace("PORT", &discord.port().to_string())))?;
+    let check = format!("cd deploy/compose; {}", manual("router check")?);
     let proof = ["sends every alert to this router", "scrapes the exporters, has the rules"];
-    println!(
-        "{}",
-        home.until("runuser -u nobody gjallarhorn-router check", |said| proof.iter().all(|part| said.contains(part)))?
-    );
-    Ok(())
+    println!("{}", home.until(&check, |said| proof.iter().all(|part| said.contains(part)))?);
+    compose(&manual("send-test")?, &[])?;
+    home.says("ls /var/lib/docker/volumes/gjallarhorn_dashboards/_data", 0, &["gjallarhorn-zfs.json"])?;
+
+    home.hosts[1].shell("ln -sfn exhausted /srv/machine/pool")?;
+    home.phone(&["🔴 odin", "pool tank"])?;
+
+    // As an editor, sed replaces the file.
+    compose("sed -i '$a alerts: {ZfsPoolCapacity: 77}' alerts.yaml", &[])?;
+    compose(&commands("deploy/compose/alerts.yaml", "docker compose")?, &[])?;
+    home.until(&check, |said| said.contains("has the rules of these settings"))?;
+    compose("docker compose exec router /gjallarhorn-router alerts | grep ZfsPoolCapacity", &["77"]).map(drop)
 }

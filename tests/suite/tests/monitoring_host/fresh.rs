@@ -71,9 +71,12 @@ fn follow_the_readme(suite: &str) -> Result<Home> {
 }
 
 fn stays_quiet(home: &Home) -> Result<()> {
-    let later = || home.discord.messages().get(2).map(|message| message.everything());
+    // A container has the clock of the machine that runs the test.
+    let messages =
+        || home.discord.messages().into_iter().filter(|one| !one.content().contains("clock is not synchronised"));
+    let later = || messages().nth(2).map(|message| message.everything());
     never("a message after the test alert", Duration::from_secs(15 * 60), later)?;
-    let messages = home.discord.messages();
+    let messages: Vec<_> = messages().collect();
     messages.iter().for_each(|message| println!("📱 {} (rang: {})", message.first_content(), message.rang()));
     ensure!(messages.iter().all(|message| message.content().starts_with("✅ pi-1: test alert ended")), "{messages:#?}");
     home.says("sudo gjallarhorn-router check", 0, &["sends every alert to this router", "scrapes the exporters"])

@@ -32,6 +32,8 @@ pub(super) enum Kind {
     Degraded,
     /// It has lost two: critical.
     NoRedundancy,
+    /// A disk of the monitoring host is full. Its exporter and its node_exporter both see that.
+    DiskFull,
     Off,
     AlertmanagerDead,
     PrometheusDead,

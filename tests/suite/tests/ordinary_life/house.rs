@@ -15,7 +15,7 @@ use gjallarhorn_rig::wait::unix_now;
 use super::events::{Fault, Host, Kind, Start};
 use super::pause;
 use super::phone::Phone;
-use crate::installed::{follow_the_readme, packages_in, types};
+use crate::installed::{FILL, follow_the_readme, packages_in, types};
 
 const MACHINE: &str = "
 mkdir -p /srv/machine/sys/fs/ext4 /etc/systemd/system/gjallarhorn-exporter.service.d
@@ -143,6 +143,7 @@ impl House {
                 )
             }
             Kind::Degraded | Kind::NoRedundancy if !is_on => pool("healthy"),
+            Kind::DiskFull => if is_on { FILL } else { "rm /var/data/large" }.to_owned(),
             Kind::Degraded => pool("disk-gone"),
             Kind::NoRedundancy => pool("exhausted"),
             Kind::AlertmanagerDead => edit("alertmanager", "prometheus-alertmanager", "$a mistake: 1"),

@@ -48,6 +48,7 @@ impl Fault {
         match &self.kind {
             // Its rule waits for ten minutes.
             Kind::Off => 14 * MINUTE,
+            Kind::DiskFull => 9 * MINUTE,
             kind if kind.breaks_chain() => 10 * MINUTE,
             _ => 5 * MINUTE,
         }
@@ -58,6 +59,7 @@ impl Fault {
         let thing = match &self.kind {
             Kind::DiskErrors(device) => device,
             Kind::Degraded | Kind::NoRedundancy => "pool tank",
+            Kind::DiskFull => "disk",
             Kind::Off => "exporter",
             _ => return ["alertmanager", "prometheus", "rules"].iter().any(|word| text.to_lowercase().contains(word)),
         };

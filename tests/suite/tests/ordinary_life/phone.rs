@@ -63,6 +63,8 @@ impl Phone {
         lines.retain(|line| !line.first.contains("test alert"));
         // The recorded pool gets older, so that is true of it.
         lines.retain(|line| !line.first.contains("not scrubbed for"));
+        // A container has the clock of the machine that runs the test.
+        lines.retain(|line| !line.first.contains("clock is not synchronised"));
         lines.sort_by_key(|line| line.at);
         lines
     }
