@@ -179,7 +179,7 @@ fn a_pod_that_lacks_a_permission_says_which() -> Result<()> {
     node.shell(&format!("kubectl apply --server-side -f '{}/backups'", provide("manifests.sh", &[])?))?;
     let mut page = String::from(
         "# Pods without a permission\n\nWhat the pods of the Helm chart log if one of their permissions is missing. A test starts each of them on \
-         a real node and writes\nthis table: `GJALLARHORN_GOLDEN=write cargo test -p gjallarhorn-suite --test main kubernetes::rights`.\n\n\
+         a real node and writes\nthis table: `GJALLARHORN_GOLDEN=write cargo test -p gjallarhorn-suite --test main kubernetes::rights -- --ignored`.\n\n\
          | role | without | message |\n|---|---|---|\n",
     );
     for case in CASES {
