@@ -228,149 +228,165 @@ spec:
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
-          0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |-
-          max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-          * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
           or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |-
-          0 * gjallarhorn:held{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
+          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
+      - expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and
+          on(nodename) count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or
+          on(job,instance) last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)
+          node_uname_info unless on(job,instance)(node_uname_info and on(nodename) host_name_info)or
+          on(job,instance) label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+        record: gjallarhorn:term:machines
       - expr: |-
-          label_join((min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 10 / 100) < 2
-          or on(job,instance,device) (min by(job,instance,device) (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"} / 2^30 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 1.1 * 10 / 100) < 1.1 * 2) and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFull"} >= 300)
-          * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") * 3 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
-          or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 2,"alert_subject","/","","")
-          or label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)")) ^ 0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="HostDiskFull"} and on(job,instance,alert_subject) (label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) node_filesystem_avail_bytes)
-          or gjallarhorn:current{alertname="HostDiskFull"} and on(job,instance,device,alert_subject) node_filesystem_avail_bytes and on(job,instance) node_filesystem_size_bytes
+          label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 10 / 100) < 2
+          or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*10 / 100) < 1.1*2)and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFull"} >= 300)
+          *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
+          or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
+          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint) host_filesystem_size_bytes
+          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")
+          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))
+          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFull
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join((group by(job,instance,device) (smartctl_device_smart_status == 0 or floor(smartctl_device_critical_warning / 4) % 4 > 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)
-          * on(job,instance,device) group_left(serial) (topk by(job,instance,device) (1,group by(job,instance,device,serial) (label_replace(smartctl_device,"serial","$1","serial_number","(.*)") and on(serial) smart_disk_info)) or on(job,instance,device) group by(job,instance,device) (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)))
-          * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)") or 0 * (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)) ^ 0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="DiskFailing"} and on(job,instance,alert_subject) (label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)") and on(job,instance,device) (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))
-          or gjallarhorn:current{alertname="DiskFailing"} and on(job,instance,device,alert_subject) (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+          label_join(max by(job,instance,mountpoint)(host_filesystem_became_readonly)==1,"alert_id","/","job","instance","mountpoint")
+          or gjallarhorn:current{alertname="HostDiskReadOnly"}and on(job,instance,mountpoint)(host_filesystem_became_readonly)
+        labels:
+          alert_group: gjallarhorn-hosts
+          alertname: HostDiskReadOnly
+          severity: warning
+        record: gjallarhorn:check
+      - expr: |-
+          label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning / 4) % 4 > 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)
+          *on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial) smart_disk_info))or on(job,instance,device) group by(job,instance,device)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)))
+          *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))^0,"alert_id","/","job","instance","device")
+          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))
+          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
         labels:
           alert_group: gjallarhorn-hosts
           alertname: DiskFailing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"HostDiskFull"} and on(job,instance) node_filesystem_size_bytes unless on(job,instance,alert_subject) label_replace(node_filesystem_size_bytes,"alert_subject","$1","mountpoint","(.*)") unless on(job,instance,device,alert_subject) node_filesystem_size_bytes
-          or gjallarhorn:current{alertname=~"DiskFailing"} and on(job,instance) smartctl_device unless on(job,instance,alert_subject) label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)") unless on(job,instance,device,alert_subject) smartctl_device unless on(job,instance) count by(job,instance) (smartctl_device) < max by(job,instance) (smartctl_devices)
+          gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(job,instance,alert_subject) label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+          or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance) min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint) host_filesystem_size_bytes
+          or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance) smartctl_device unless on(job,instance,alert_subject) label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless on(job,instance,device,alert_subject) smartctl_device unless on(job,instance) count by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
         labels:
           alert_group: gjallarhorn-hosts
           alert_state: removed
         record: gjallarhorn:check
-      - expr: max by(target) (house_probe_success{layer="web"} or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
+      - expr: max by(target)(house_probe_success{layer="web"}or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
         record: gjallarhorn:term:websites
-      - expr: max by(target) (house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))
+      - expr: max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))
           / 86400 - time() / 86400
         record: gjallarhorn:term:certificate_days
       - expr: |-
           label_join((time() - house_filesystem_last_error_timestamp_seconds < 86400)
-          * on(job,instance,device) group_left(alert_subject) topk by(job,instance,device) (1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)") or 0 * house_filesystem_last_error_timestamp_seconds) ^ 0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="DiskErrors"} and on(job,instance,alert_subject) (label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)") and on(job,instance,device) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0))
-          or gjallarhorn:current{alertname="DiskErrors"} and on(job,instance,device,alert_subject) (house_filesystem_last_error_timestamp_seconds or house_filesystem_errors == 0)
+          *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")
+          or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))
+          or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
         labels:
           alert_group: gjallarhorn-house
           alertname: DiskErrors
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(house_ecc_reported == 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="EccNotReported"} and on(job,instance) (house_ecc_reported)
+          label_join(house_ecc_reported==0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="EccNotReported"}and on(job,instance)(house_ecc_reported)
         labels:
           alert_group: gjallarhorn-house
           alertname: EccNotReported
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(ups) (house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}) == 1
-          unless on(ups) house_ups_status{status="CAL"} == 1,"alert_id","/","ups")
-          or gjallarhorn:current{alertname="MainsLost"} and on(ups) (house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+          label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1
+          unless on(ups) house_ups_status{status="CAL"}==1,"alert_id","/","ups")
+          or gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: MainsLost
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(ups) (house_ups_status{status="LB"} or network_ups_tools_ups_status{flag="LB"} or nut_ups_status{status="LB"}) == 1
+          label_join(max by(ups)(house_ups_status{status="LB"}or network_ups_tools_ups_status{flag="LB"}or nut_ups_status{status="LB"})==1
           and
-          max by(ups) (house_ups_status{status="OB"} or network_ups_tools_ups_status{flag="OB"} or nut_ups_status{status="OB"}) == 1,"alert_id","/","ups")
-          or gjallarhorn:current{alertname="UpsBatteryLow"} and on(ups) (house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+          max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1,"alert_id","/","ups")
+          or gjallarhorn:current{alertname="UpsBatteryLow"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: UpsBatteryLow
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(ups) (house_ups_status{status="RB"} or network_ups_tools_ups_status{flag="RB"} or nut_ups_status{status="RB"}) == 1,"alert_id","/","ups")
-          or gjallarhorn:current{alertname="UpsBatteryOld"} and on(ups) (house_ups_status or network_ups_tools_ups_status or nut_ups_status)
+          label_join(max by(ups)(house_ups_status{status="RB"}or network_ups_tools_ups_status{flag="RB"}or nut_ups_status{status="RB"})==1,"alert_id","/","ups")
+          or gjallarhorn:current{alertname="UpsBatteryOld"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
           alertname: UpsBatteryOld
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(house_ups_up == 0,"alert_id","/","job","instance","ups")
-          or gjallarhorn:current{alertname="UpsSilent"} and on(job,instance,ups) (house_ups_up)
+          label_join(house_ups_up==0,"alert_id","/","job","instance","ups")
+          or gjallarhorn:current{alertname="UpsSilent"}and on(job,instance,ups)(house_ups_up)
         labels:
           alert_group: gjallarhorn-house
           alertname: UpsSilent
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
+          label_join(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
           unless
-          max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1,"alert_id","/")
-          or gjallarhorn:current{alertname="GatewayDown"} and on() (max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) or max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1)
+          max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1,"alert_id","/")
+          or gjallarhorn:current{alertname="GatewayDown"}and on()(max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})or max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1)
         labels:
           alert_group: gjallarhorn-house
           alertname: GatewayDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0
+          label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0
           unless
-          max(house_probe_success{layer="gateway"} or probe_success{layer="gateway"}) == 0
-          or on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 0) and on() gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
-          or gjallarhorn:current{alertname="InternetDown"} and on() (max(house_probe_success{layer="internet"} or probe_success{layer="internet"}))
+          max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
+          or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on() gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
+          or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
         labels:
           alert_group: gjallarhorn-house
           alertname: InternetDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0
+          label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0
           and
-          max(house_probe_success{layer="internet"} or probe_success{layer="internet"}) == 1
-          or on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}) == 0) and on() gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
-          or gjallarhorn:current{alertname="DnsDown"} and on() (max(house_probe_success{layer="dns"} or probe_success{layer="dns"}))
+          max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1
+          or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on() gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
+          or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
         labels:
           alert_group: gjallarhorn-house
           alertname: DnsDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn:term:websites == 0
+          label_join(gjallarhorn:term:websites==0
           unless on()
-          min(max by(layer) (house_probe_success{layer=~"internet|dns"} or probe_success{layer=~"internet|dns"})) == 0
-          or on(target) (gjallarhorn:term:websites == 0) and on(target) gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
-          or gjallarhorn:current{alertname="WebsiteDown"} and on(target) (gjallarhorn:term:websites)
+          min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0
+          or on(target)(gjallarhorn:term:websites==0)and on(target) gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
+          or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
         labels:
           alert_group: gjallarhorn-house
           alertname: WebsiteDown
@@ -378,130 +394,129 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(gjallarhorn:term:certificate_days < 7
-          unless on(target) (changes(house_certificate_expiry_timestamp_seconds[4d]) > 0 and house_certificate_expiry_timestamp_seconds > time()),"alert_id","/","target")
-          or gjallarhorn:current{alertname="WebsiteCertExpiring"} and on(target) (gjallarhorn:term:certificate_days)
+          unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d]) > 0 and house_certificate_expiry_timestamp_seconds > time()),"alert_id","/","target")
+          or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
         labels:
           alert_group: gjallarhorn-house
           alertname: WebsiteCertExpiring
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"} and on() (house_probe_success or probe_success) unless on() (up{job=~".*gjallarhorn-exporter.*"} == 0 or up{layer="web"} == 0) unless on(target) gjallarhorn:term:websites
-          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"} and on() (house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on() present_over_time(house_ups_up[1h])) unless on(ups) (house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status) unless on() up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
-          or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"} and on() gjallarhorn_build_info unless on() (house_probe_success{layer!="web"} or up{layer=~"gateway|internet|dns"}) unless on() up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"} == 0
-          or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"} and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"DiskErrors"} and on(job,instance) house_filesystem_errors unless on(job,instance,alert_subject) label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)") unless on(job,instance,device,alert_subject) house_filesystem_errors
+          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target) gjallarhorn:term:websites
+          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on() present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on() up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0
+          or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on() gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on() up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0
+          or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance) gjallarhorn_build_info
+          or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance) house_filesystem_errors unless on(job,instance,alert_subject) label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject) house_filesystem_errors
         labels:
           alert_group: gjallarhorn-house
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
-          unless on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
-          unless on(cluster) max by(cluster) (quorum_leader_confirmed unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0
-          or on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster) gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
-          or (label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="KubernetesDown"}) and on(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0
+          unless on(cluster) max by(cluster)(quorum_margin unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
+          unless on(cluster) max by(cluster)(quorum_leader_confirmed unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0
+          or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster) gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: KubernetesDown
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")
-          and on(cluster) quorum_api_server_ready == 1
-          unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-          or on(cluster,node) (label_replace(max by(cluster,node) (quorum_api_server_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
-          or (label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="ApiServerDown"}) and on(cluster,node) (quorum_api_server_ready)
+          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")
+          and on(cluster) quorum_api_server_ready==1
+          unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
+          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node) gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
+          or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: ApiServerDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")
+          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")
           unless on(cluster,node) quorum_kubernetes_node_mismatch
-          unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
-          unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-          or on(cluster,node) (label_replace(max by(cluster,node) (quorum_kubernetes_node_ready) == 0,"instance","$1","node","(.+)")) and on(cluster,node) gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeNotReady"} and on(cluster,node) (quorum_kubernetes_node_ready)
+          unless on(cluster,node) max by(cluster,node)(quorum_api_server_ready)==0
+          unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
+          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node) gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
+          or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeNotReady
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (max by(job,instance,cluster) (quorum_kubernetes_minor_version) - min by(job,instance,cluster) (quorum_kubernetes_minor_version)) > 0,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="UpgradeUnfinished"} and on(cluster) (quorum_kubernetes_minor_version and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version) - min by(job,instance,cluster)(quorum_kubernetes_minor_version)) > 0,"alert_id","/","cluster")
+          or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: UpgradeUnfinished
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(cluster) (quorum_kubernetes_version_supported) == 0,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="VersionSkewUnsupported"} and on(cluster) (quorum_kubernetes_version_supported and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")
+          or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: VersionSkewUnsupported
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster,node) (quorum_kubernetes_node_mismatch)
-          unless on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
-          unless on(cluster,node) max by(cluster,node) (quorum_api_server_ready) == 0
-          unless on(node) (node_conformity_info and on(job,instance) node_conformity_ok{check="hostname_node"} == 0)
-          or on(cluster,node) (max by(cluster,node) (quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) == 0) and on(cluster,node) gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeListMismatch"} and on(cluster,node) (quorum_kubernetes_node_matches == 1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)
+          unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          unless on(cluster,node) max by(cluster,node)(quorum_api_server_ready)==0
+          unless on(node)(node_conformity_info and on(job,instance) node_conformity_ok{check="hostname_node"}==0)
+          or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node) gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
+          or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeListMismatch
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(cluster,node) (quorum_kubernetes_labels_ok) == 0,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeRoleLabelWrong"} and on(cluster,node) (quorum_kubernetes_labels_ok unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")
+          or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeRoleLabelWrong
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-microk8s"} and on() (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on() gjallarhorn_role_expected{role="quorum"} == 1) unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
-          or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"} and on(cluster) (quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) unless on(cluster,node) (quorum_kubernetes_info unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
-          or gjallarhorn:current{alertname=~"ApiServerDown"} and on(cluster) quorum_kubernetes_node_ready unless on(cluster,node) quorum_kubernetes_info{duty="control_plane"}
+          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on() gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"}==0
+          or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster) quorum_kubernetes_node_ready unless on(cluster,node) quorum_kubernetes_info{duty="control_plane"}
         labels:
           alert_group: gjallarhorn-microk8s
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(node_conformity_ok{check="swap_off"} == 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="NodeSwapOn"} and on(job,instance) (node_conformity_ok{check="swap_off"})
+          label_join(node_conformity_ok{check="swap_off"}==0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="NodeSwapOn"}and on(job,instance)(node_conformity_ok{check="swap_off"})
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeSwapOn
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(job,instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="NodeHostnameMismatch"} and on(job,instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}
-          unless on(job,instance) (last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d]) == 0 unless on(job,instance,check) node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
+          label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}
+          unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check) node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeHostnameMismatch
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(node_conformity_ok{check="cgroup_memory"} == 0
-          and on(job,instance) (node_conformity_info{node!=""} or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="NodeMemoryCgroupOff"} and on(job,instance) (node_conformity_ok{check="cgroup_memory"} == 1)
+          label_join(node_conformity_ok{check="cgroup_memory"}==0
+          and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeMemoryCgroupOff
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-node"} and on(job,instance) node_conformity_info
-          unless on(job,instance) gjallarhorn_source_state{role="node",state!~"ok|absent"}
-          == 1
+      - expr: gjallarhorn:current{alert_group="gjallarhorn-node"}and on(job,instance) node_conformity_info
+          unless on(job,instance) gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
         labels:
           alert_group: gjallarhorn-node
           alert_state: removed
@@ -509,45 +524,45 @@ spec:
       - expr: |-
           label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
           or
-          0 * rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_active{condition="under_voltage"} == 0,"alert_id","/","job","instance")
-          or (label_replace(gjallarhorn:current{alertname="PiUnderVoltage"} and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="PiUnderVoltage"}) and on(job,instance) (rpi_throttle_events_total{condition="under_voltage"}
+          0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")
+          or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}
           and on(job,instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
-          or rpi_throttle_active{condition="under_voltage"} unless rpi_throttle_events_total)
+          or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiUnderVoltage
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance) (max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s]) or rpi_throttle_active{condition=~"throttled|frequency_capped"} or (max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s]) or rpi_throttle_active{condition="soft_temperature_limit"}) and on(job,instance) (rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."} or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80)) == 1,"alert_id","/","job","instance")
-          or (label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 300,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="PiThrottled"}) and on(job,instance) (rpi_throttle_active{condition=~"throttled|frequency_capped"}
+          label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80))==1,"alert_id","/","job","instance")
+          or(label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 300,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}
           and on(job,instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
-          unless on(job,instance) (rpi_throttle_active{condition="soft_temperature_limit"} == 1 unless on(job,instance) (rpi_board_info{soc!=""} and on(job,instance) max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+          unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance) max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiThrottled
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * 80)
-          or on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on(job,instance) (min by(job,instance) (rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance) (rpi_throttle_active{condition="throttled"}) * 84 or on(job,instance) group by(job,instance) (rpi_temperature_celsius) * 80) - 3) and on(job,instance) gjallarhorn:held{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="PiTooHot"} and on(job,instance) (max by(job,instance) (rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
+          label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance) group by(job,instance)(rpi_temperature_celsius)*80)
+          or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
+          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance) group by(job,instance)(rpi_temperature_celsius)*80) - 3)and on(job,instance) gjallarhorn:held{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiTooHot
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-pi"} and on(job,instance) gjallarhorn_build_info
-          unless on(job,instance) gjallarhorn_role_expected{role="pi"} == 1
+      - expr: gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance) gjallarhorn_build_info
+          unless on(job,instance) gjallarhorn_role_expected{role="pi"}==1
         labels:
           alert_group: gjallarhorn-pi
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance) (increase(prometheus_tsdb_compactions_failed_total[3h]) and prometheus_tsdb_compactions_failed_total) > 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"} and on(job,instance) (prometheus_tsdb_compactions_failed_total
+          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total) > 0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total
           and on(job,instance) prometheus_tsdb_compactions_failed_total offset 15m)
         labels:
           alert_group: gjallarhorn-prometheus
@@ -555,218 +570,218 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance,integration) (increase(alertmanager_notifications_failed_total[10m]) and alertmanager_notifications_failed_total) > 0,"alert_id","/","job","instance","integration")
-          or gjallarhorn:current{alertname="AlertmanagerNotSending"} and on(job,instance,integration) (alertmanager_notifications_failed_total
+          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total) > 0,"alert_id","/","job","instance","integration")
+          or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total
           and on(job,instance,integration) alertmanager_notifications_failed_total offset 8m)
         labels:
           alert_group: gjallarhorn-prometheus
           alertname: AlertmanagerNotSending
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alertname=~"AlertmanagerNotSending"} and on(job,instance)
+      - expr: gjallarhorn:current{alertname=~"AlertmanagerNotSending"}and on(job,instance)
           alertmanager_notifications_failed_total unless on(job,instance,integration) alertmanager_notifications_failed_total
         labels:
           alert_group: gjallarhorn-prometheus
           alert_state: removed
         record: gjallarhorn:check
-      - expr: count by(cluster,fingerprint) (group by(cluster,fingerprint,instance) (quorum_certificate_info
-          or last_over_time(quorum_certificate_info[1d]) unless on(job,instance) (quorum_view_authority
+      - expr: count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info
+          or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority
           or quorum_certificate_info))) > 1
         record: gjallarhorn:term:clusters
-      - expr: quorum_raft_last_index + (clamp_min(deriv(quorum_raft_last_index[5m]),0) *
-          (time() - timestamp(quorum_raft_last_index)) or 0 * quorum_raft_last_index)
+      - expr: quorum_raft_last_index +(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()
+          - timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
         record: gjallarhorn:term:index_now
       - expr: |-
-          label_replace(quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s]) or idelta(quorum_raft_last_index[5m]) and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")
-          unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
-          unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
+          label_replace(quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")
+          unless on(job,instance) quorum_own_member_info{role=~"spare|learner"}==1
+          unless on(cluster,node) quorum_member_info{role=~"spare|learner"}==1
         record: gjallarhorn:term:growth_of_logs
       - expr: |-
-          label_join(sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
+          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1
           and on(job,instance) quorum_members
-          and on(cluster) count by(cluster) (group by(cluster,node) (quorum_own_member_info)) > 1
+          and on(cluster) count by(cluster)(group by(cluster,node)(quorum_own_member_info)) > 1
           or
-          count by(cluster) (gjallarhorn:term:clusters) > 1
-          or on(job,instance,cluster) (sum by(job,instance,cluster) (max by(job,instance,cluster,role,node) (quorum_members or quorum_worker_info)) == 1
+          count by(cluster)(gjallarhorn:term:clusters) > 1
+          or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1
           and on(job,instance) quorum_members
-          and on(cluster) (last_over_time(quorum_own_member_info[1d]) unless on(job,instance) (quorum_view_authority or quorum_members))) and on(job,instance,cluster) gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
-          or gjallarhorn:current{alertname="SeparateCluster"} and on(job,instance,cluster) (quorum_members and on(job,instance) quorum_own_member_info
+          and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster) gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
+          or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance) quorum_own_member_info
           or quorum_worker_info
-          or group by(cluster) (quorum_certificate_info))
+          or group by(cluster)(quorum_certificate_info))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: SeparateCluster
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (quorum_margin unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
+          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
           or on(cluster)
-          max by(cluster) (quorum_leader_confirmed unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0
+          max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
           or on(cluster)
-          min by(cluster) (max by(cluster,fingerprint) (quorum_margin * on(job,instance) group_left(fingerprint) topk by(job,instance) (1,quorum_certificate_info) unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) and on(cluster,fingerprint) (gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
-          or (label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="QuorumLost"}) and on(cluster) (quorum_margin and on(cluster) quorum_leader_confirmed
-          unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+          min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint) topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster) quorum_leader_confirmed
+          unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumLost
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster,alarm) (quorum_alarm) == 1,"alert_id","/","cluster","alarm")
-          or (label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="EtcdAlarm"}) and on(cluster,alarm) (quorum_alarm)
+          label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")
+          or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: EtcdAlarm
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (quorum_failures_tolerable) == 0
+          label_join(max by(cluster)(quorum_failures_tolerable)==0
           and on(cluster)
-          max by(cluster) (quorum_voters) >= 3,"alert_id","/","cluster")
-          or (label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"}) and on(cluster) (quorum_failures_tolerable > 0)
+          max by(cluster)(quorum_voters) >= 3,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable > 0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumNoTolerance
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (quorum_ha) == 0
-          and on(cluster) max by(cluster) (quorum_voters) < 3
-          and on(cluster) (max by(cluster) (sum by(cluster,instance) (max by(cluster,instance,role) (quorum_members))) >= 2 or quorum_worker_info)
-          or on(cluster) (max by(cluster) (quorum_ha) == 0
-          and on(cluster) max by(cluster) (quorum_voters) < 3
-          and on(cluster) (last_over_time(quorum_worker_info[1d]) unless on(cluster,node) quorum_own_member_info)) and on(cluster) gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="HaNotEnabled"} and on(cluster) (quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
+          label_join(max by(cluster)(quorum_ha)==0
+          and on(cluster) max by(cluster)(quorum_voters) < 3
+          and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members))) >= 2 or quorum_worker_info)
+          or on(cluster)(max by(cluster)(quorum_ha)==0
+          and on(cluster) max by(cluster)(quorum_voters) < 3
+          and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node) quorum_own_member_info))and on(cluster) gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
+          or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaNotEnabled
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (quorum_ha_reported) == 1
+          label_join(max by(cluster)(quorum_ha_reported)==1
           and on(cluster)
-          max by(cluster) (quorum_ha) == 0,"alert_id","/","cluster")
-          or (label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="HaStatusLies"}) and on(cluster) (quorum_ha_reported and on(cluster) quorum_ha)
+          max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster) quorum_ha)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaStatusLies
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (quorum_voters_online)
+          label_join(max by(cluster)(quorum_voters_online)
           < on(cluster)
-          max by(cluster) (quorum_voters),"alert_id","/","cluster")
-          or (label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterDown"}) and on(cluster) (quorum_voters_online and on(cluster) quorum_voters)
+          max by(cluster)(quorum_voters),"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster) quorum_voters)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
-          and on(cluster,node) quorum_member_info{role!="voter"} == 1
-          or on(cluster,node) (label_replace(max by(cluster,node) (quorum_peer_up) == 0,"instance","$1","node","(.+)")
-          and on(cluster,node) quorum_member_info) and on(cluster,node) gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="GhostMember"} and on(cluster,node) (quorum_peer_up and on(cluster,node) quorum_member_info)
+          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")
+          and on(cluster,node) quorum_member_info{role!="voter"}==1
+          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")
+          and on(cluster,node) quorum_member_info)and on(cluster,node) gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
+          or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node) quorum_member_info)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: GhostMember
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor((min by(cluster,file) (quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,"alert_id","/","cluster","file")
-          or gjallarhorn:current{alertname="CertExpiring"} and on(cluster,file) (quorum_certificate_not_after_timestamp_seconds
-          unless on(cluster,file) (last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30 * 86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
+          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,"alert_id","/","cluster","file")
+          or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds
+          unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30*86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: CertExpiring
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace((quorum_store_writable == 0) - 1 or floor(max by(cluster) (gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) - on(cluster) group_right () (gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) > 1024 unless on(cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")
-          unless on(job,instance) quorum_own_member_info{role=~"spare|learner"} == 1
-          unless on(cluster,node) quorum_member_info{role=~"spare|learner"} == 1
-          unless on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0
-          or on(job,instance,cluster) (gjallarhorn:last{alertname="VoterLagging"} and on(cluster,node) max by(cluster,node) (quorum_peer_up) == 0) and on(job,instance,cluster) gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
-          or (label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="VoterLagging"}) and on(job,instance,cluster) ((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
-          unless on(cluster) (count by(cluster) (group by(cluster,instance) (quorum_raft_last_index)) == 1 and count by(cluster) (group by(cluster,instance) (last_over_time(quorum_raft_last_index[1d]))) > 1))
+          label_join(label_replace((quorum_store_writable==0) - 1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) - on(cluster) group_right()(gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) > 1024 unless on(cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")
+          unless on(job,instance) quorum_own_member_info{role=~"spare|learner"}==1
+          unless on(cluster,node) quorum_member_info{role=~"spare|learner"}==1
+          unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
+          or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node) max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster) gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
+          or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
+          unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d]))) > 1))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterLagging
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0
+          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
           and on(cluster)
-          max by(cluster) (quorum_leader_confirmed) == 1
-          unless on(cluster) (max by(cluster) (quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) == 0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"} and on(cluster) max by(cluster) (quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
-          or on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) == 0) and on(cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
-          or (label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"}) and on(cluster) (max by(cluster) (gjallarhorn:term:growth_of_logs unless on(job,instance) (gjallarhorn:check{alertname="SeparateCluster",alert_state=""} and on(cluster) (last_over_time(quorum_members[1d]) unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
+          max by(cluster)(quorum_leader_confirmed)==1
+          unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster) max by(cluster)(quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
+          or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: StoreFrozen
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-quorum"} and on() (quorum_view_authority or gjallarhorn_role_expected{role="quorum"} == 0 unless on() gjallarhorn_role_expected{role="quorum"} == 1) unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"} == 0
-          or gjallarhorn:current{alertname=~"QuorumNoTolerance"} and on(cluster) (max by(cluster) (quorum_voters) < 3)
-          or gjallarhorn:current{alertname=~"GhostMember"} and on(cluster) quorum_member_info unless on(cluster,node) quorum_member_info
-          or gjallarhorn:current{alertname=~"SeparateCluster"} and on(job,instance) (quorum_members unless on(job,instance,cluster) gjallarhorn:current{alertname=~"SeparateCluster"})
+          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on() gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"}==0
+          or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters) < 3)
+          or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster) quorum_member_info unless on(cluster,node) quorum_member_info
+          or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster) gjallarhorn:current{alertname=~"SeparateCluster"})
         labels:
           alert_group: gjallarhorn-quorum
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(up{job=~".*gjallarhorn-exporter.*"} == 0
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0
           and on(job,instance)
-          (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d]) == 1 or on(job,instance) (last_over_time(quorum_voters[1d]) unless on(cluster) quorum_voters))
-          or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0) and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="ExporterDown",severity="critical"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"})
+          (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(job,instance)(last_over_time(quorum_voters[1d])unless on(cluster) quorum_voters))
+          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(up{job=~".*gjallarhorn-exporter.*"} == 0
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0
           unless on(job,instance)
           gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
           unless on(instance)
-          label_replace(max by(node) (quorum_peer_up) == 0 and on(node) quorum_member_info{role="voter"} == 1,"instance","$1","node","(.+)")
+          label_replace(max by(node)(quorum_peer_up)==0 and on(node) quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
           or
           absent(up{job=~".*gjallarhorn-exporter.*"})
-          or on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} == 0
-          unless on(job,instance) ALERTS{alertname="ExporterDown",severity="critical"}) and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="ExporterDown",severity="warning"} and on(job,instance) (up{job=~".*gjallarhorn-exporter.*"} or group(up{job=~".*gjallarhorn-exporter.*"}))
+          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0
+          unless on(job,instance) ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
         labels:
           alert_group: gjallarhorn-watching
           alertname: ExporterDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn_role_expected{role="zfs"} == 1
+          label_join(gjallarhorn_role_expected{role="zfs"}==1
           and on(job,instance,role)
-          gjallarhorn_role_active == 0,"alert_id","/","job","instance","role")
-          or gjallarhorn:current{alertname="RoleMissing",severity="critical"} and on(job,instance,role) (gjallarhorn_role_active == 1)
+          gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
+          or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RoleMissing
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn_role_expected{role!="zfs"} == 1
+          label_join(gjallarhorn_role_expected{role!="zfs"}==1
           and on(job,instance,role)
-          gjallarhorn_role_active == 0,"alert_id","/","job","instance","role")
-          or gjallarhorn:current{alertname="RoleMissing",severity="warning"} and on(job,instance,role) (gjallarhorn_role_active == 1)
+          gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
+          or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RoleMissing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
-          or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceBlocked",severity="critical"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
+          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"} > 0)and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
+          or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds
           and on(job,instance,role,source,item) gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
@@ -774,9 +789,9 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
-          or on(job,instance,role,source) (gjallarhorn_source_blocked_seconds{role!="zfs"} > 0) and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceBlocked",severity="warning"} and on(job,instance,role,source) (gjallarhorn_source_blocked_seconds
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
+          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"} > 0)and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
+          or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds
           and on(job,instance,role,source,item) gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
@@ -784,20 +799,20 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source) ((time() - gjallarhorn_source_last_success_timestamp_seconds > 300 + 3 * (gjallarhorn_source_interval_seconds or 0 * gjallarhorn_source_last_success_timestamp_seconds)) or (gjallarhorn_source_up == 0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1 unless on(job,instance,role,source,item) (gjallarhorn_source_state{role="pi",source="tag",state="denied"} == 1 and on(job,instance) gjallarhorn_source_up{role="pi",source="gencmd"} == 1)))
-          and on(job,instance,role) gjallarhorn_role_expected{role!="backup"} == 1
+          label_join(max by(job,instance,role,source)((time() - gjallarhorn_source_last_success_timestamp_seconds > 300 + 3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance) gjallarhorn_source_up{role="pi",source="gencmd"}==1)))
+          and on(job,instance,role) gjallarhorn_role_expected{role!="backup"}==1
           unless on(job,instance,role,source) gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceStale"} and on(job,instance,role,source) ((gjallarhorn_source_up == 1 or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300)
-          and on(job,instance,role) gjallarhorn_role_expected == 1
-          unless on(job,instance,role,source) (gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+          or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300)
+          and on(job,instance,role) gjallarhorn_role_expected==1
+          unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceStale
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source) (gjallarhorn_source_state{state="lost"}) == 1,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceLost"} and on(job,instance,role,source) (gjallarhorn_source_state)
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_state{state="lost"})==1,"alert_id","/","job","instance","role","source")
+          or gjallarhorn:current{alertname="SourceLost"}and on(job,instance,role,source)(gjallarhorn_source_state)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceLost
@@ -805,15 +820,15 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(gjallarhorn_series_dropped > 0,"alert_id","/","job","instance","role")
-          or gjallarhorn:current{alertname="SeriesLeftOut"} and on(job,instance,role) (gjallarhorn_series_dropped)
+          or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SeriesLeftOut
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance,rule_group) (increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m]) and prometheus_rule_evaluation_failures_total) > 0,"alert_id","/","job","instance","rule_group")
-          or gjallarhorn:current{alertname="RulesFailing"} and on(job,instance,rule_group) (prometheus_rule_evaluation_failures_total
+          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total) > 0,"alert_id","/","job","instance","rule_group")
+          or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total
           and on(job,instance,rule_group) prometheus_rule_evaluation_failures_total offset 8m)
         labels:
           alert_group: gjallarhorn-watching
@@ -822,25 +837,25 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(vector(1),"alert_id","/")
-          or gjallarhorn:current{alertname="Watchdog"} and on() (vector(1))
+          or gjallarhorn:current{alertname="Watchdog"}and on()(vector(1))
         labels:
           alert_group: gjallarhorn-watching
           alertname: Watchdog
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"ExporterDown"} and on() up
-          or gjallarhorn:current{alertname=~"SeriesLeftOut"} and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,role,source) (gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"} == 1)
-          or gjallarhorn:current{alertname=~"RoleMissing"} and on(job,instance) gjallarhorn_role_expected unless on(job,instance,role) gjallarhorn_role_expected == 1
-          or gjallarhorn:current{alertname=~"RulesFailing"} and on(job,instance) prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group) prometheus_rule_evaluation_failures_total
+          gjallarhorn:current{alertname=~"ExporterDown"}and on() up
+          or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance) gjallarhorn_build_info
+          or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)
+          or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance) gjallarhorn_role_expected unless on(job,instance,role) gjallarhorn_role_expected==1
+          or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance) prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group) prometheus_rule_evaluation_failures_total
         labels:
           alert_group: gjallarhorn-watching
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(up{job=~".*gjallarhorn-router.*"} == 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="RouterDown",severity="critical"} and on(job,instance) (up{job=~".*gjallarhorn-router.*"})
+          label_join(up{job=~".*gjallarhorn-router.*"}==0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="RouterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-router.*"})
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDown
@@ -848,57 +863,58 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(absent(up{job=~".*gjallarhorn-router.*"}),"alert_id","/")
-          or gjallarhorn:current{alertname="RouterDown",severity="warning"} and on() (up{job=~".*gjallarhorn-router.*"})
+          or gjallarhorn:current{alertname="RouterDown",severity="warning"}and on()(up{job=~".*gjallarhorn-router.*"})
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,target) (gjallarhorn_router_oldest_undelivered_seconds) > 120,"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="RouterOldestUndelivered"} and on(job,instance,target) (gjallarhorn_router_oldest_undelivered_seconds)
+          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds) > 120,"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterOldestUndelivered
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(job,instance,target) (gjallarhorn_router_target_up) == 0,"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="RouterTargetDown"} and on(job,instance,target) (gjallarhorn_router_target_up)
+          label_join(min by(job,instance,target)(gjallarhorn_router_target_up)==0,"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="RouterTargetDown"}and on(job,instance,target)(gjallarhorn_router_target_up)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterTargetDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(job,instance) (gjallarhorn_router_journal_up) == 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="RouterJournalDown"} and on(job,instance) (gjallarhorn_router_journal_up)
+          label_join(min by(job,instance)(gjallarhorn_router_journal_up)==0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="RouterJournalDown"}and on(job,instance)(gjallarhorn_router_journal_up)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterJournalDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance) (gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-          or on(job,instance) (gjallarhorn:last{alertname="RouterDeadLetters"}
-          and on(job,instance) (increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total)) and on(job,instance) gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="RouterDeadLetters"} and on(job,instance) (gjallarhorn_router_dead_letters_total
+          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
+          or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}
+          and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total))and on(job,instance) gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total
           and on(job,instance) gjallarhorn_router_dead_letters_total offset 15m)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDeadLetters
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}
-          and on(job,instance) gjallarhorn_router_journal_up unless on(job,instance,target)
+      - expr: gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and
+          on(job,instance) gjallarhorn_router_journal_up unless on(job,instance,target)
           gjallarhorn_router_target_up
         labels:
           alert_group: gjallarhorn-router
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]) * on(job,instance) group_left(alert_key) topk by(job,instance) (1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-          or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+          or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
+          or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),
           "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
           "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
           "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
@@ -906,44 +922,45 @@ spec:
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
-          or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+          or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
+          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
+          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
+          or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")
+          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""} and on() up unless on(job,instance) up,"alert_state","removed","",""),
+          or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
           "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |-
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]) ^ 0 * time() and on(job,instance) up
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
+          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time() - 86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
-          or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
+          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
+          or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |-
-          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]) and gjallarhorn:alert:lasted)
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:lasted)
           unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
-          label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-          or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-          or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} < time() - 604800) + time(),"alert_state","expired","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+          or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
+          or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} < time() - 604800) + time(),"alert_state","expired","","")
           or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-          or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
           or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
@@ -952,9 +969,9 @@ spec:
           alert_group: gjallarhorn-watching
         record: gjallarhorn:alert:evaluated
       - expr: |-
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))
-          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})) ^ 0)
-          * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))
+          *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)
+          *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
           "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
           "format",",","alert_state","seen","alertname","severity","format","interval"),
           "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
@@ -965,8 +982,9 @@ spec:
         annotations:
           action: 'Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe
             to shorten: `sudo journalctl --vacuum-size=200M`.'
-          condition: node_filesystem_avail_bytes < 2 * 2^30 and 100 * node_filesystem_avail_bytes
-            / node_filesystem_size_bytes < 10
+          condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
+            2^30 and 100 * (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
+            / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 10
           description: |-
             {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Databases and logs cannot write to a full disk ({{$labels.device}}). MicroK8s stops pods when less than 1 GiB is free.
@@ -983,6 +1001,28 @@ spec:
           alert_group: ""
           alert_id: ""
           severity: critical
+      - alert: HostDiskReadOnly
+        annotations:
+          action: 'Copy what you need before you reboot. Then look for errors of the disk:
+            `sudo dmesg -T | tail -50`.'
+          condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly)
+            == 1
+          description: Linux stops writing to a file system after an error, which is often
+            the first sign of a failing disk or SD card.
+          evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskReadOnly",alert_id=%q})`
+            $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
+            .Labels.since)}}{{end}}'
+          over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, read-only alert
+            cleared'
+          runbook_url: /runbooks/HostDiskReadOnly
+          summary: '{{stripPort $labels.instance}}: {{$labels.mountpoint}} has become read-only,
+            nothing is saved there. Copy its data, then read dmesg'
+        expr: gjallarhorn:alert:value{alertname="HostDiskReadOnly"} and gjallarhorn:alert:lasted
+          >= 300
+        labels:
+          alert_group: ""
+          alert_id: ""
+          severity: warning
       - alert: DiskFailing
         annotations:
           action: |-
@@ -2256,45 +2296,44 @@ spec:
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
-          0 * (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])) or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
       - expr: |-
-          max without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-          * on(job,alert_key) group_left(instance) topk by(job,alert_key) (1,label_replace(label_join(up ^ 0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
+          *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
           or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |-
-          0 * gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:open)
+          0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
+          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
-      - expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"} or
-          gjallarhorn_series_dropped{role="backup"} > 0 unless on(job,instance) backup_left_out_targets)
+      - expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}
+          > 0 unless on(job,instance) backup_left_out_targets)
         record: gjallarhorn:term:left_out
-      - expr: (label_replace(gjallarhorn_source_up{role="backup"} == 1,"target","$1","item","(.+)")
-          unless on(job,instance) gjallarhorn:term:left_out)
+      - expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless
+          on(job,instance) gjallarhorn:term:left_out)
         record: gjallarhorn:term:read
       - expr: (backup_last_success_timestamp_seconds and on(job,instance,target) gjallarhorn:term:read
           unless on(job,instance,target,item) backup_deadline_timestamp_seconds)
         record: gjallarhorn:term:unscheduled
-      - expr: (label_replace(label_join((backup_last_success_timestamp_seconds == 0) * on(job,instance,target)
-          group_left(location) topk by(job,instance,target) (1,backup_target_info{kind="zfs"})
-          and on(job,instance,target) backup_last_success_timestamp_seconds > 0,"data","/","location","item"),"data","$1","data","(?:.*,
-          copy of )?(.*?)/?") and on(job,instance,data) backup_data_state{type="dataset",state=~"none|new|scratch"}
-          == 1)
+      - expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)
+          topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)
+          backup_last_success_timestamp_seconds > 0,"data","/","location","item"),"data","$1","data","(?:.*,
+          copy of )?(.*?)/?")and on(job,instance,data) backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
         record: gjallarhorn:term:told_as_missing
       - expr: |-
-          label_join(time() - (backup_last_success_timestamp_seconds > 0)
+          label_join(time() -(backup_last_success_timestamp_seconds > 0)
           and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
-          unless on(job,instance,target,item) backup_paused == 1
-          or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupOverdue"}
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
-          unless on(job,instance,target,item) backup_paused == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupOverdue"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0
+          unless on(job,instance,target,item) backup_paused==1
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}
+          and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
+          unless on(job,instance,target,item) backup_paused==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0
           and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
         labels:
           alert_group: gjallarhorn-backup
@@ -2303,56 +2342,56 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(time() - backup_first_seen_timestamp_seconds
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
+          and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
           and on(job,instance,target,item) backup_deadline_timestamp_seconds
-          unless on(job,instance,target,item) backup_paused == 1
-          and on(job,instance,target,item) backup_lost_total == 0
+          unless on(job,instance,target,item) backup_paused==1
+          and on(job,instance,target,item) backup_lost_total==0
           and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
           unless on(job,instance,target,item) gjallarhorn:term:told_as_missing
-          or on(job,instance,target,item) (time() - backup_first_seen_timestamp_seconds
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds == 0
+          or on(job,instance,target,item)(time() - backup_first_seen_timestamp_seconds
+          and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
           and on(job,instance,target,item) backup_deadline_timestamp_seconds
-          unless on(job,instance,target,item) backup_paused == 1
-          unless on(job,instance,target,item) gjallarhorn:term:told_as_missing) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupNeverSucceeded"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
+          unless on(job,instance,target,item) backup_paused==1
+          unless on(job,instance,target,item) gjallarhorn:term:told_as_missing)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupNeverSucceeded
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((backup_last_files == 0 or backup_last_size_bytes == 0)
-          and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1
-          or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupEmpty"}
-          and on(job,instance,target,item) backup_last_result{result=~"partial|failed"} == 1) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupEmpty"} and on(job,instance,target,item) ((backup_last_files or backup_last_size_bytes)
-          and on(job,instance,target,item) backup_last_result{result=~"ok|warning"} == 1)
+          label_join((backup_last_files==0 or backup_last_size_bytes==0)
+          and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}
+          and on(job,instance,target,item) backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)
+          and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupEmpty
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_last_result{result=~"partial|failed"} == 1,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupIncomplete"} and on(job,instance,target,item) (backup_last_result)
+          label_join(backup_last_result{result=~"partial|failed"}==1,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupIncomplete"}and on(job,instance,target,item)(backup_last_result)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupIncomplete
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(100 * ((backup_last_files > 0) / (backup_usual_files > 0) <= (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0) or (backup_last_files > 0) / (backup_usual_files > 0))) < 50
-          or on(job,instance,target,item) (gjallarhorn:last{alertname="BackupShrunk"}
-          and on(job,instance,target,item) (backup_last_files == 0 or backup_last_size_bytes == 0 or backup_last_result{result="failed"} == 1)) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupShrunk"} and on(job,instance,target,item) ((backup_last_files > 0) / (backup_usual_files > 0) or (backup_last_size_bytes > 0) / (backup_usual_size_bytes > 0))
+          label_join(floor(100*((backup_last_files > 0) /(backup_usual_files > 0) <=(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_files > 0) /(backup_usual_files > 0))) < 50
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}
+          and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files > 0) /(backup_usual_files > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupShrunk
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_part_state{state=~"missing|empty"} == 1,"alert_id","/","job","instance","target","item","part")
-          or gjallarhorn:current{alertname="BackupPartMissing"} and on(job,instance,target,item,part) (backup_part_state{state="present"} == 1)
+          label_join(backup_part_state{state=~"missing|empty"}==1,"alert_id","/","job","instance","target","item","part")
+          or gjallarhorn:current{alertname="BackupPartMissing"}and on(job,instance,target,item,part)(backup_part_state{state="present"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupPartMissing
@@ -2360,35 +2399,35 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"} and on(job,instance,target,item) (backup_verified_timestamp_seconds)
+          or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupVerifyFailed
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_unreadable_snapshots > 0 or 0 * (backup_damaged == 1),"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"} and on(job,instance,target) (backup_unreadable_snapshots
-          unless on(job,instance,target) (backup_read_back_state unless on(job,instance,target) backup_damaged))
+          label_join(backup_unreadable_snapshots > 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots
+          unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target) backup_damaged))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupDamaged
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(time() - backup_removed_timestamp_seconds < 2 * 86400
+          label_join(time() - backup_removed_timestamp_seconds < 2*86400
           and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-          or on(job,instance,target,item) (time() - backup_removed_timestamp_seconds < 2 * 86400) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupScheduleRemoved"} and on(job,instance,target,item) (backup_deadline_timestamp_seconds)
+          or on(job,instance,target,item)(time() - backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupScheduleRemoved
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(time() - backup_deadline_timestamp_seconds > 7 * 86400
-          and on(job,instance,target,item) backup_paused == 1,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupPaused"} and on(job,instance,target,item) (backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
+          label_join(time() - backup_deadline_timestamp_seconds > 7*86400
+          and on(job,instance,target,item) backup_paused==1,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupPaused
@@ -2396,18 +2435,18 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(backup_forgotten_timestamp_seconds{reason="old"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupForgotten"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds)
+          or gjallarhorn:current{alertname="BackupForgotten"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupForgotten
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_last_success_timestamp_seconds == 0
+          label_join(backup_last_success_timestamp_seconds==0
           and on(job,instance,target,item) backup_lost_total > 0
           unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-          or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupLost",severity="critical"} and on(job,instance,target,item) (backup_last_success_timestamp_seconds > 0)
+          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
@@ -2416,9 +2455,9 @@ spec:
       - expr: |-
           label_join(increase(backup_lost_total[1d]) > 0
           and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
-          or on(job,instance,target,item) (backup_last_success_timestamp_seconds == 0
-          unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"}) and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupLost",severity="warning"} and on(job,instance,target,item) (backup_lost_total
+          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0
+          unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total
           and on(job,instance,target,item) backup_last_success_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
@@ -2426,59 +2465,59 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(job,instance,item,state) (gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"} == 1 or (gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"} == 1 unless on(job,instance,source,item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"} unless on(job,instance,item) label_replace(group by(job,instance,target) (backup_last_success_timestamp_seconds > 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
-          or gjallarhorn:current{alertname="BackupUnreadable"} and on(job,instance,item) (gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"} == 1)
+          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item) label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds > 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
+          or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupUnreadable
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance) (backup_left_out_targets or max by(job,instance,target) (backup_left_out_items{what=~"deadlines|alerts"})) > 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="BackupsLeftOut"} and on(job,instance) (backup_left_out_targets)
+          label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"})) > 0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupsLeftOut
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_store_available == 0,"alert_id","/","job","instance","target","store")
-          or gjallarhorn:current{alertname="BackupStoreUnavailable"} and on(job,instance,target,store) (backup_store_available)
+          label_join(backup_store_available==0,"alert_id","/","job","instance","target","store")
+          or gjallarhorn:current{alertname="BackupStoreUnavailable"}and on(job,instance,target,store)(backup_store_available)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupStoreUnavailable
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"BackupsLeftOut"} and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
-          or gjallarhorn:current{alertname=~"BackupDamaged"} and on(job,instance,target) (backup_read_back_state{state!~"waiting|failed"} or backup_target_info{method="file-time"}) unless on(job,instance,target) (backup_damaged or backup_unreadable_snapshots > 0)
-          or gjallarhorn:current{alertname=~"BackupStoreUnavailable"} and on(job,instance,target) backup_store_available
-          or gjallarhorn:current{alertname=~"BackupPartMissing"} and on(job,instance,target) gjallarhorn:term:read
-          or gjallarhorn:current{alertname=~"BackupShrunk"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) (backup_usual_files or backup_usual_size_bytes)
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"} and on(job,instance,target,item) (backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"} and on(job,instance,target,item) backup_paused == 1
-          or gjallarhorn:current{alertname=~"BackupNeverSucceeded"} and on(job,instance,target,item) gjallarhorn:term:told_as_missing
-          or (gjallarhorn:current{alertname="BackupLost",severity="critical"} or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"}) and on(job,instance,target,item) gjallarhorn:term:unscheduled
+          gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance) gjallarhorn_build_info
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
+          or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots > 0)
+          or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target) backup_store_available
+          or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target) gjallarhorn:term:read
+          or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item) backup_paused==1
+          or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item) gjallarhorn:term:told_as_missing
+          or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item) gjallarhorn:term:unscheduled
         labels:
           alert_group: gjallarhorn-backup
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_data_state{state="dropped"} == 1
+          label_join(backup_data_state{state="dropped"}==1
           unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-          or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupDataDropped"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
+          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
+          or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupDataDropped
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_data_state{state="none"} == 1
-          or on(job,instance,type,data) (backup_data_state{state=~"none|dropped|late"} == 1) and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupMissing"} and on(job,instance,type,data) (backup_data_state{state="covered"} == 1)
+          label_join(backup_data_state{state="none"}==1
+          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
+          or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupMissing
@@ -2486,239 +2525,239 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7,"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupCopyExpiring"} and on(job,instance,type,data) (backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"} == 1)
+          or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupCopyExpiring
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(backup_data_recreated_smaller == 1,"part","$1","data","(.*)"),"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupClaimRecreated"} and on(job,instance,type,data) (backup_data_recreated_smaller)
+          label_join(label_replace(backup_data_recreated_smaller==1,"part","$1","data","(.*)"),"alert_id","/","job","instance","type","data")
+          or gjallarhorn:current{alertname="BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_recreated_smaller)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupClaimRecreated
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(count by(job,instance,target) (backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-          or (label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","") or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"}) and on(job,instance,target) (backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0)
+          label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
+          or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupPoolUnknown
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(job,instance,source,state) (gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"} == 1),"type","$1","source","(.*)s"),"alert_id","/","job","instance","source")
-          or gjallarhorn:current{alertname="BackupCoverageUnknown"} and on(job,instance,source) (gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="ok"} == 1)
+          label_join(label_replace(max by(job,instance,source,state)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state!~"ok|absent"}==1),"type","$1","source","(.*)s"),"alert_id","/","job","instance","source")
+          or gjallarhorn:current{alertname="BackupCoverageUnknown"}and on(job,instance,source)(gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="ok"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupCoverageUnknown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"BackupPoolUnknown"} and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 0
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"} and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
-          or gjallarhorn:current{alertname=~"BackupCoverageUnknown"} and on(job,instance,source) gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"} == 1
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"} == 1,"type","$1","source","(.*)s") unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type,data) (backup_data_state{state=~"scratch|copy"} == 1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"} == 1)
-          or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"} and on(job,instance,type,data) backup_data_expiry_timestamp_seconds
+          gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
+          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
+          or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source) gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1
+          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
+          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)
+          or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data) backup_data_expiry_timestamp_seconds
         labels:
           alert_group: gjallarhorn-backup-coverage
           alert_state: removed
         record: gjallarhorn:check
-      - expr: floor(100 * max by(job,instance,pool,dataset) (zfs_dataset_quota_used_ratio{dataset=~".+/.+"}
-          or zfs_dataset_quota_used_ratio{kind="refquota"}))
+      - expr: floor(100*max by(job,instance,pool,dataset)(zfs_dataset_quota_used_ratio{dataset=~".+/.+"}or
+          zfs_dataset_quota_used_ratio{kind="refquota"}))
         record: gjallarhorn:term:percent_of_quota
-      - expr: min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d]))
+      - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d]))
         record: gjallarhorn:term:low_0
-      - expr: min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset
+      - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset
           4d))
         record: gjallarhorn:term:low_4
-      - expr: gjallarhorn:term:low_4 or 0 * gjallarhorn:term:low_0 + on(job,pool) group_left()
-          max by(job,pool) (gjallarhorn:term:low_4 unless on(job,instance) up)
+      - expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0 + on(job,pool)group_left()
+          max by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance) up)
         record: gjallarhorn:term:low_before
       - expr: |-
-          label_replace(min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - gjallarhorn:term:low_0,"day","0","","")
-          or label_replace(min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
-          or label_replace(min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
-          or label_replace(gjallarhorn:term:low_4 - min by(job,instance,pool) (min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
+          label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - gjallarhorn:term:low_0,"day","0","","")
+          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
+          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
+          or label_replace(gjallarhorn:term:low_4 - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
         record: gjallarhorn:term:growth
       - expr: |-
           label_join((gjallarhorn:term:percent_of_quota >= 90)
-          * on(job,instance,pool,dataset) group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset) (1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)") or zfs_dataset_claim_info{claim=""} * on(volume) group_left(namespace,persistentvolumeclaim) topk by(volume) (1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
+          *on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim) topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
           or on(job,instance,pool,dataset)
           gjallarhorn:term:percent_of_quota >= 90
-          or on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota >= 90 - 5) and on(job,instance,pool,dataset) gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
-          or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"} and on(job,instance,pool,dataset) (gjallarhorn:term:percent_of_quota)
+          or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota >= 90 - 5)and on(job,instance,pool,dataset) gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
+          or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsQuotaNearlyFull
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0
+          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}) > 0
           and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsDatasetLocked"} and on(job,instance,pool) (zfs_pool_unusable_datasets{reason="locked"} == 0)
+          or gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsDatasetLocked
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool) (zfs_pool_unusable_datasets{reason="unmounted"}) > 0
+          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}) > 0
           and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsDatasetUnmounted"} and on(job,instance,pool) (zfs_pool_unusable_datasets{reason="unmounted"} == 0)
+          or gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsDatasetUnmounted
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_readonly == 1
+          label_join(zfs_pool_readonly==1
           and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolReadOnly"} and on(job,instance,pool) (zfs_pool_readonly == 0)
+          or gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolReadOnly
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(ceil(gjallarhorn:term:low_0 / (quantile by(job,instance,pool) (1 / 3,gjallarhorn:term:growth) > 0)) <= 14
-          and count by(job,instance,pool) ((gjallarhorn:term:growth) * (14 + 16) > on(job,instance,pool) group_left() gjallarhorn:term:low_0) == 4
+          label_join(ceil(gjallarhorn:term:low_0 /(quantile by(job,instance,pool)(1 / 3,gjallarhorn:term:growth) > 0)) <= 14
+          and count by(job,instance,pool)((gjallarhorn:term:growth)*(14 + 16) > on(job,instance,pool)group_left() gjallarhorn:term:low_0)==4
           and on(job,instance,pool) zfs_pool_available_bytes
-          or on(job,instance,pool) (ceil(gjallarhorn:term:low_0 / ((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
-          and on(job,instance,pool) zfs_pool_available_bytes) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolFillingUp"} and on(job,instance,pool) (zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
+          or on(job,instance,pool)(ceil(gjallarhorn:term:low_0 /((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
+          and on(job,instance,pool) zfs_pool_available_bytes)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolFillingUp
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"} and on(job,instance) zfs_up == 1 unless on(job,instance,pool) zfs_pool_expected
-          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"} and on(job,instance,pool) zfs_pool_datasets unless on(job,instance,pool,dataset) zfs_dataset_quota_used_ratio
-          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"} and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"}and on(job,instance) zfs_up==1 unless on(job,instance,pool) zfs_pool_expected
+          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"}and on(job,instance,pool) zfs_pool_datasets unless on(job,instance,pool,dataset) zfs_dataset_quota_used_ratio
+          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-datasets
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          smart_disk_info * on(instance,serial) group_left(pool,vdev) topk by(instance,serial) (1,group by(instance,serial,pool,vdev) (zfs_disk_info{serial!=""} or group by(instance,device,pool,vdev) (zfs_disk_info{slot=~".*-usb.*"}) * on(instance,device) group_left(serial) topk by(instance,device) (1,smart_disk_info)))
+          smart_disk_info*on(instance,serial)group_left(pool,vdev) topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial) topk by(instance,device)(1,smart_disk_info)))
           or on(job,instance,serial) smart_disk_info
         record: gjallarhorn:term:placed_disks
       - expr: |-
-          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev) zfs_vdev_damaged == 1,"told_by","zfs_state","","")
+          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev) zfs_vdev_damaged==1,"told_by","zfs_state","","")
           or on(instance,serial) label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
         record: gjallarhorn:term:told_by_zfs
       - expr: |-
-          label_join((smart_disk_failing == 1)
-          * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
-          * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
-          unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial) (smart_disk_failing == 1) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskFailing"} and on(job,instance,serial) (smart_disk_failing == 0 and on(job,instance,serial) smart_disk_info)
+          label_join((smart_disk_failing==1)
+          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
+          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial) smart_disk_info)
+          unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+          or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskFailing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0)
-          * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
-          * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","") or on(instance,serial) smart_disk_info)
-          unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial) (smart_disk_errors{kind="pending"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartErrorsGrowing"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind!="cable"}) and on(job,instance,serial) smart_disk_info)
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"}) > 0)
+          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
+          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial) smart_disk_info)
+          unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"}) > 0)and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsGrowing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) >= 50) * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartErrorsOld"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors{kind!~"cable|pending"}) and on(job,instance,serial) smart_disk_info)
+          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"}) >= 50)*on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsOld
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) >= 2)
-          * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
-          * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
-          unless on(instance,pool,vdev) (zfs_vdev_damaged == 1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) > 0) and on(job,instance,serial) gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartCableErrors"} and on(job,instance,serial) (max by(job,instance,serial) (smart_disk_errors_new{kind="cable"}) and on(job,instance,serial) smart_disk_info)
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) >= 2)
+          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
+          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
+          unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) > 0)and on(job,instance,serial) gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartCableErrors
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((round(100 * smart_disk_wear_ratio) >= 90)
-          * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskWorn"} and on(job,instance,serial) (smart_disk_wear_ratio and on(job,instance,serial) smart_disk_info)
+          label_join((round(100*smart_disk_wear_ratio) >= 90)
+          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskWorn
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on(job,instance,serial) smart_disk_info{medium="hdd"} or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
-          * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
-          or on(job,instance,serial) (smart_disk_temperature_celsius > 70 - 3
-          or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"}) and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskHot"} and on(job,instance,serial) (smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
+          label_join((smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on(job,instance,serial) smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
+          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
+          or on(job,instance,serial)(smart_disk_temperature_celsius > 70 - 3
+          or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"})and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskHot
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(((time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) and on(job,instance,serial) smart_disk_state{state="failed"} or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 8 * 86400 and on(job,instance,serial) smart_disk_state{state="idle"} or (time() - (smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 36 * 86400 and on(job,instance,serial) smart_disk_state{state="asleep"})
-          * on(job,instance,serial) group_left(name,pool,vdev) topk by(job,instance,serial) (1,gjallarhorn:term:placed_disks)
-          * on(instance,serial) group_left(told_by) topk by(instance,serial) (1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartReadingOld"} and on(job,instance,serial) (time() - smart_disk_read_timestamp_seconds < 86400
-          and on(job,instance,serial) smart_disk_state{state!="failed"} and on(job,instance,serial) smart_disk_info)
+          label_join(((time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial) smart_disk_state{state="failed"}or(time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 8*86400 and on(job,instance,serial) smart_disk_state{state="idle"}or(time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 36*86400 and on(job,instance,serial) smart_disk_state{state="asleep"})
+          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
+          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info),"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time() - smart_disk_read_timestamp_seconds < 86400
+          and on(job,instance,serial) smart_disk_state{state!="failed"}and on(job,instance,serial) smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartReadingOld
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-smart"} and on(job,instance)
-          gjallarhorn_source_up{role="smart",source="timer"} == 1 unless on(job,instance,serial)
-          smart_disk_info unless on(job,instance,serial) smart_disk_state
+      - expr: gjallarhorn:current{alert_group="gjallarhorn-smart"}and on(job,instance) gjallarhorn_source_up{role="smart",source="timer"}==1
+          unless on(job,instance,serial) smart_disk_info unless on(job,instance,serial)
+          smart_disk_state
         labels:
           alert_group: gjallarhorn-smart
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
           label_join((zfs_vdev_slowdown_ratio
-          * on(job,instance,pool,vdev) group_left(name,serial)
-          topk by(job,instance,pool,vdev) (1,zfs_disk_info) >= 3
+          *on(job,instance,pool,vdev)group_left(name,serial)
+          topk by(job,instance,pool,vdev)(1,zfs_disk_info) >= 3
           and on(pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= 3
-          or on(job,instance,pool,vdev) (zfs_vdev_slowdown_ratio
-          * on(job,instance,pool,vdev) group_left(name,serial)
-          topk by(job,instance,pool,vdev) (1,zfs_disk_info) > (1 + 3) / 2) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskLagging"} >= 3000)
-          * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,alert_subject) (label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)") and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio < 3 unless on(alert_subject) vector(1))
-          or gjallarhorn:current{alertname="ZfsDiskLagging"} and on(job,instance,pool,vdev,alert_subject) zfs_vdev_slowdown_ratio
-          * on(job,instance,pool,vdev) group_left(name,serial)
-          topk by(job,instance,pool,vdev) (1,zfs_disk_info) < 3
+          or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio
+          *on(job,instance,pool,vdev)group_left(name,serial)
+          topk by(job,instance,pool,vdev)(1,zfs_disk_info) >(1 + 3) / 2)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskLagging"} >= 3000)
+          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio < 3 unless on(alert_subject) vector(1))
+          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject) zfs_vdev_slowdown_ratio
+          *on(job,instance,pool,vdev)group_left(name,serial)
+          topk by(job,instance,pool,vdev)(1,zfs_disk_info) < 3
         labels:
           alert_group: gjallarhorn-zfs-io
           alertname: ZfsDiskLagging
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-zfs-io"} and on(job,instance,pool) zfs_disk_info unless on(job,instance,pool,vdev) zfs_disk_info unless on(alert_subject) (label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)") unless on(alert_subject) vector(1))
-          or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"} and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool) zfs_disk_info unless on(job,instance,pool,vdev) zfs_disk_info unless on(alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")unless on(alert_subject) vector(1))
+          or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs-io
           alert_state: removed
         record: gjallarhorn:check
-      - expr: floor(100 * (1 - zfs_pool_available_bytes / zfs_pool_usable_bytes or zfs_pool_allocated_bytes
+      - expr: floor(100*(1 - zfs_pool_available_bytes / zfs_pool_usable_bytes or zfs_pool_allocated_bytes
           / zfs_pool_size_bytes unless on(job,instance,pool) last_over_time(zfs_pool_available_bytes[1d])))
         record: gjallarhorn:term:percent_full
       - expr: |-
@@ -2726,26 +2765,26 @@ spec:
           or on(job,instance,pool)
           (zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool) zfs_pool_info)
           or on(job,instance,pool)
-          (zfs_pool_first_seen_timestamp_seconds and on(job,instance) zfs_up == 1 unless on(job,instance,pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
+          (zfs_pool_first_seen_timestamp_seconds and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
         record: gjallarhorn:term:last_scrub
       - expr: |-
-          label_join(zfs_pool_state{state="suspended"} == 1,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolSuspended"} and on(job,instance,pool) (zfs_pool_state{state="suspended"}
-          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
+          label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}
+          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolSuspended
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool) (zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} == 1 and on(job,instance,pool) (zfs_vdev_damaged unless on(job,instance,pool) zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m]) == 1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m == 1))
+          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool) zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
           or
-          (max by(job,instance,pool) (zfs_pool_state{state="transitioning"}) == 1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
+          (max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
           or
-          max by(job,instance,pool) (min_over_time(zfs_pool_state{state="transitioning"}[10m]) == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} == 1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset 10m == 1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-          or on(job,instance,pool) (zfs_pool_state{state!~"online|degraded|suspended|unknown"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolUnavailable"} and on(job,instance,pool) (zfs_pool_state
-          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
+          max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool) zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
+          or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state
+          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolUnavailable
@@ -2753,15 +2792,15 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(zfs_pool_txg_syncing_seconds > 60,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolStalled"} and on(job,instance,pool) (zfs_pool_txg_syncing_seconds)
+          or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolStalled
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_imported == 0,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolMissing"} and on(job,instance,pool) (zfs_pool_imported)
+          label_join(zfs_pool_imported==0,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolMissing"}and on(job,instance,pool)(zfs_pool_imported)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolMissing
@@ -2769,30 +2808,30 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(time() - zfs_pool_removed_timestamp_seconds < 3600,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolRemoved"} and on(job,instance,pool) (zfs_pool_removed_timestamp_seconds or zfs_pool_state)
+          or gjallarhorn:current{alertname="ZfsPoolRemoved"}and on(job,instance,pool)(zfs_pool_removed_timestamp_seconds or zfs_pool_state)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolRemoved
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
-          or on(job,instance,pool,vdev) (min by(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
-          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"} and on(job,instance,pool) (zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
-          unless on(job,instance,pool,vdev) (zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
+          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
+          or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
+          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
+          unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsRedundancyExhausted
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_state{state="degraded"} == 1
-          unless on(job,instance,pool) (min_over_time(zfs_pool_state{state="degraded"}[1m]) == 0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-          or (zfs_pool_state{state="degraded"} == 0) + 1 and on(job,instance,pool) zfs_pool_failed_disks
-          or on(job,instance,pool) (zfs_pool_state{state!~"online|transitioning|offline"} == 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolDegraded"} and on(job,instance,pool) (zfs_pool_state{state="degraded"} == 0
-          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"} == 1)
+          label_join(zfs_pool_state{state="degraded"}==1
+          unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
+          or(zfs_pool_state{state="degraded"}==0) + 1 and on(job,instance,pool) zfs_pool_failed_disks
+          or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0
+          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolDegraded
@@ -2800,21 +2839,21 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(zfs_pool_data_errors > 0,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsDataErrors"} and on(job,instance,pool) (zfs_pool_data_errors)
+          or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDataErrors
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(((sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors)) * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}))
-          * on(job,instance,pool,vdev) group_left(state) (topk by(job,instance,pool,vdev) (1,zfs_vdev_state{state="degraded"} == 1) or on(job,instance,pool,vdev) max by(job,instance,pool,vdev) (zfs_vdev_state{state="online"} == 1))
+          label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
+          *on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev) max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))
           > 0
           unless on(job,instance,pool,vdev) zfs_disk_earlier_errors{was="faulted"}
-          or on(job,instance,pool,vdev) (sum by(job,instance,pool,vdev) (max by(job,instance,pool,vdev,type) (zfs_vdev_errors_total{type=~"read|write|checksum"} or zfs_disk_earlier_errors))
-          * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}) > 0) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)
-          * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDeviceErrors"} and on(job,instance,pool) zfs_vdev_errors_total
+          or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))
+          *on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}) > 0)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)
+          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool) zfs_vdev_errors_total
           and on(job,instance,pool) zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
@@ -2822,15 +2861,15 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(((zfs_vdev_slow_ios_total * on(job,instance,pool,vdev) group_left(disk) topk by(job,instance,pool,vdev) (1,zfs_vdev_info{type=~"disk|file"}))
-          - on(job,instance,pool,vdev) group_left()
-          min by(job,instance,pool,vdev) (min_over_time(zfs_vdev_slow_ios_total[1h]))
+          label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
+          - on(job,instance,pool,vdev)group_left()
+          min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))
           > 0
-          or on(job,instance,pool,vdev) (max without (alert_id,alert_subject) (gjallarhorn:last{alertname="ZfsDiskSlow"})
-          and on(job,instance,pool,vdev) (label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)") and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
-          and on(job,instance,pool,vdev) (increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total)) and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskSlow"})
-          * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDiskSlow"} and on(job,instance,pool) zfs_vdev_slow_ios_total
+          or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})
+          and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
+          and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskSlow"})
+          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool) zfs_vdev_slow_ios_total
           and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
           and on(job,instance,pool) zfs_vdev_info
         labels:
@@ -2839,13 +2878,13 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,pool,vdev) (zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
-          * on(job,instance,pool,vdev) group_left(class,disk)
-          topk by(job,instance,pool,vdev) (1,zfs_vdev_info{class=~"spare|cache"})
-          == 1
+          label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
+          *on(job,instance,pool,vdev)group_left(class,disk)
+          topk by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})
+          ==1
           unless on(job,instance,pool,vdev) zfs_vdev_aux{reason="spared"})
-          * on(job,instance,pool,vdev) group_left(alert_subject) topk by(job,instance,pool,vdev) (1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")) ^ 0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsSpareFailed"} and on(job,instance,pool) zfs_vdev_state
+          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool) zfs_vdev_state
           and on(job,instance,pool) zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
@@ -2853,11 +2892,11 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_scan_active{function="resilver"} == 1
+          label_join(zfs_scan_active{function="resilver"}==1
           and on(job,instance,pool)
-          max by(job,instance,pool) (changes(zfs_scan_issued_bytes{function="resilver"}[15m])) == 0,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsResilverStalled"} and on(job,instance,pool) (zfs_scan_active{function!="resilver"}
-          or zfs_scan_active{function="resilver"} == 0
+          max by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}
+          or zfs_scan_active{function="resilver"}==0
           or changes(zfs_scan_issued_bytes{function="resilver"}[15m]) > 0)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2865,10 +2904,10 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor((time() - (gjallarhorn:term:last_scrub)) / 86400) >= 35
+          label_join(floor((time() -(gjallarhorn:term:last_scrub)) / 86400) >= 35
           unless on(job,instance,pool)
-          (last_over_time(zfs_scan_active{function="scrub"}[1h]) == 1 unless on(job,instance,pool) last_over_time(zfs_scan_paused{function="scrub"}[1h]) == 1),"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsScrubOverdue"} and on(job,instance,pool) (gjallarhorn:term:last_scrub)
+          (last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool) last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsScrubOverdue
@@ -2876,8 +2915,8 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(gjallarhorn:term:percent_full >= 90
-          or on(job,instance,pool) (gjallarhorn:term:percent_full >= 90 - 2) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolCapacity"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
+          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 90 - 2)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolCapacity
@@ -2886,27 +2925,28 @@ spec:
       - expr: |-
           label_join(gjallarhorn:term:percent_full >= 95
           and on(job,instance,pool)
-          (zfs_pool_available_bytes + 12 * 3600 * deriv(zfs_pool_available_bytes[6h]) or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128 * 2^30) - zfs_pool_allocated_bytes - 12 * 3600 * deriv(zfs_pool_allocated_bytes[6h])) <= 0.001 * zfs_pool_size_bytes
-          or on(job,instance,pool) (gjallarhorn:term:percent_full >= 95 - 1) and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolFull"} and on(job,instance,pool) (gjallarhorn:term:percent_full)
+          (zfs_pool_available_bytes + 12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128*2^30) - zfs_pool_allocated_bytes - 12*3600*deriv(zfs_pool_allocated_bytes[6h])) <= 0.001*zfs_pool_size_bytes
+          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 95 - 1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolFull
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"ZfsPoolRemoved"} and on(job,instance) zfs_up == 1
-          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"} and on(job,instance) zfs_up == 1 unless on(job,instance,pool) (zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
-          or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"} and on(job,instance) zfs_up == 1 unless on(job,instance,pool) (zfs_pool_expected or zfs_pool_state)
-          or gjallarhorn:current{alertname=~"ZfsPoolMissing"} and on(job,instance) zfs_up == 1 unless on(job,instance,pool) zfs_pool_expected
-          or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"} and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance) zfs_up==1
+          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
+          or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)
+          or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance) zfs_up==1 unless on(job,instance,pool) zfs_pool_expected
+          or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]) * on(job,instance) group_left(alert_key) topk by(job,instance) (1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"} ^ 0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-          or ignoring (alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]),
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+          or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
+          or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]),
           "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
           "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
           "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
@@ -2914,44 +2954,45 @@ spec:
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:current unless (gjallarhorn:fault{alert_subject!=""} and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""} unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-          or ignoring (alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) * on(alertname,severity,alert_key) group_left(alert_id) topk by(alertname,severity,alert_key) (1,gjallarhorn:current ^ 0)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]) unless on(alertname,severity,alert_id) gjallarhorn:current)
-          or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key) (1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms]) unless on() (last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]) unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
+          or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
+          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
+          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
+          or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")
+          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))
           or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="removed"}[1ms])
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""} and on() up unless on(job,instance) up,"alert_state","removed","",""),
+          or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
           "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |-
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]) ^ 0 * time() and on(job,instance) up
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]) ^ 0 * time() - 86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
+          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time() - 86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150))) and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) or 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          or on(alertname,severity,alert_id) (0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h])) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + ignoring (alert_group,alert_id) group_left() (time() - ALERTS_FOR_STATE{alert_group="",alert_id=""}) or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key,alert_subject) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))) unless ignoring (alert_id) gjallarhorn:alert:open
-          or on(alertname,severity,alert_id) 0 * group without (alert_state,alert_key) (topk by(alertname,severity,alert_id) (1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
+          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
+          or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
       - expr: |-
-          (0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + on(alertname,severity,alert_id) group_left() max by(alertname,severity,alert_id) (last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])) or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]) and gjallarhorn:alert:lasted)
+          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:lasted)
           unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
-          label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-          or on(alertname,severity,alert_id) label_replace(0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms]) and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-          or on(alertname,severity,alert_id) label_replace(0 * (gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} < time() - 604800) + time(),"alert_state","expired","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
+          or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
+          or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} < time() - 604800) + time(),"alert_state","expired","","")
           or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0 * gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time() and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-          or on(alertname,severity,alert_id) 0 * gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
           or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
@@ -2960,9 +3001,9 @@ spec:
           alert_group: gjallarhorn-zfs
         record: gjallarhorn:alert:evaluated
       - expr: |-
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time() * group by(alertname,severity,alert_id,alert_state) (last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))
-          * on(alertname,severity,alert_id) group_left(seen) topk by(alertname,severity,alert_id) (1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]) ^ 0,"seen","%.0[1]f","","") or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id) ("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})) ^ 0)
-          * on() group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)") ^ 0 or on() vector(1)),
+          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))
+          *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}))^0)
+          *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
           "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
           "format",",","alert_state","seen","alertname","severity","format","interval"),
           "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
