@@ -12,73 +12,52 @@ groups:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-backup"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:term:left_out
-    expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"} > 0 unless on(job,instance) backup_left_out_targets)
+    expr: (backup_left_out_targets> 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}> 0 unless on(job,instance)backup_left_out_targets)
   - record: gjallarhorn:term:read
-    expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance) gjallarhorn:term:left_out)
+    expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance)gjallarhorn:term:left_out)
   - record: gjallarhorn:term:unscheduled
-    expr: (backup_last_success_timestamp_seconds and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_deadline_timestamp_seconds)
+    expr: (backup_last_success_timestamp_seconds and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_deadline_timestamp_seconds)
   - record: gjallarhorn:term:told_as_missing
-    expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location) topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target) backup_last_success_timestamp_seconds > 0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and on(job,instance,data) backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
+    expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds> 0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() -(backup_last_success_timestamp_seconds > 0)
-      and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
-      unless on(job,instance,target,item) backup_paused==1
-      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
-      unless on(job,instance,target,item) backup_paused==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0
-      and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
+      label_join(time()-(backup_last_success_timestamp_seconds> 0)and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)backup_paused==1
+      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0 and on(job,instance,target,item)backup_deadline_timestamp_seconds >= time())
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupOverdue
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - backup_first_seen_timestamp_seconds
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
-      and on(job,instance,target,item) backup_deadline_timestamp_seconds
-      unless on(job,instance,target,item) backup_paused==1
-      and on(job,instance,target,item) backup_lost_total==0
-      and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
-      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing
-      or on(job,instance,target,item)(time() - backup_first_seen_timestamp_seconds
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
-      and on(job,instance,target,item) backup_deadline_timestamp_seconds
-      unless on(job,instance,target,item) backup_paused==1
-      unless on(job,instance,target,item) gjallarhorn:term:told_as_missing)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
+      label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)gjallarhorn:term:told_as_missing
+      or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupNeverSucceeded
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((backup_last_files==0 or backup_last_size_bytes==0)
-      and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1
-      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}
-      and on(job,instance,target,item) backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)
-      and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1)
+      label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1
+      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupEmpty
@@ -93,10 +72,9 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100*((backup_last_files > 0) /(backup_usual_files > 0) <=(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_files > 0) /(backup_usual_files > 0))) < 50
-      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}
-      and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files > 0) /(backup_usual_files > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0))
+      label_join(floor(100*((backup_last_files> 0)/(backup_usual_files> 0) <=(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_files> 0)/(backup_usual_files> 0))) < 50
+      or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files> 0)/(backup_usual_files> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0))
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupShrunk
@@ -111,7 +89,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
+      label_join(backup_verify_failed_timestamp_seconds> 0,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -119,18 +97,16 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_unreadable_snapshots > 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
-      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots
-      unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target) backup_damaged))
+      label_join(backup_unreadable_snapshots> 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
+      or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target)backup_damaged))
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupDamaged
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - backup_removed_timestamp_seconds < 2*86400
-      and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-      or on(job,instance,target,item)(time() - backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
+      label_join(time()-backup_removed_timestamp_seconds < 2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}
+      or on(job,instance,target,item)(time()-backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
@@ -138,9 +114,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - backup_deadline_timestamp_seconds > 7*86400
-      and on(job,instance,target,item) backup_paused==1,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
+      label_join(time()-backup_deadline_timestamp_seconds> 7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item)backup_deadline_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupPaused
@@ -155,30 +130,25 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_last_success_timestamp_seconds==0
-      and on(job,instance,target,item) backup_lost_total > 0
-      unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
+      label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total> 0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled
+      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupLost
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(increase(backup_lost_total[1d]) > 0
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
-      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0
-      unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total
-      and on(job,instance,target,item) backup_last_success_timestamp_seconds)
+      label_join(increase(backup_lost_total[1d])> 0 and on(job,instance,target,item)backup_last_success_timestamp_seconds> 0
+      or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup
       alertname: BackupLost
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item) label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds > 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
+      label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds> 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
       or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
     labels:
       alert_group: gjallarhorn-backup
@@ -186,7 +156,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"})) > 0,"alert_id","/","job","instance")
+      label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))> 0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
     labels:
       alert_group: gjallarhorn-backup
@@ -202,78 +172,49 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance) gjallarhorn_build_info
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
-      or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots > 0)
-      or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target) backup_store_available
-      or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target) gjallarhorn:term:read
-      or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item) backup_paused==1
-      or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item) gjallarhorn:term:told_as_missing
-      or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item) gjallarhorn:term:unscheduled
+      gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info
+      or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots> 0)or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
     labels:
       alert_group: gjallarhorn-backup
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:alert:evaluated
@@ -281,14 +222,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup
   - alert: BackupOverdue
@@ -304,12 +238,12 @@ groups:
       condition: backup_deadline_timestamp_seconds < time()
       description: |-
         {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
-        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+        {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}overdue backup alert cleared'
       runbook_url: /runbooks/BackupOverdue
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
   - alert: BackupNeverSucceeded
     expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted >= 3600
@@ -327,7 +261,7 @@ groups:
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}missing backup alert cleared'
       runbook_url: /runbooks/BackupNeverSucceeded
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}{{$labels.target}}: {{if eq $kind "zfs"}}no snapshot{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
   - alert: BackupEmpty
     expr: gjallarhorn:alert:value{alertname="BackupEmpty"}
@@ -346,7 +280,7 @@ groups:
       runbook_url: /runbooks/BackupEmpty
       summary: |-
         {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
-        {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual | first | value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{. | first | value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
+        {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
   - alert: BackupIncomplete
     expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted >= 300
     labels:
@@ -358,13 +292,13 @@ groups:
       condition: backup_last_result{result=~"partial|failed"} == 1
       description: |-
         {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
-        {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+        {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}incomplete backup alert cleared'
       runbook_url: /runbooks/BackupIncomplete
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
   - alert: BackupShrunk
     expr: gjallarhorn:alert:value{alertname="BackupShrunk"}
     labels:
@@ -459,7 +393,7 @@ groups:
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}paused backup alert cleared'
       runbook_url: /runbooks/BackupPaused
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
         {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
   - alert: BackupForgotten
     expr: gjallarhorn:alert:value{alertname="BackupForgotten"}
@@ -475,8 +409,8 @@ groups:
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}forgotten backup alert cleared'
       runbook_url: /runbooks/BackupForgotten
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value) | first | value)}} old{{else}}it never had a good backup{{end}}
+        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
   - alert: BackupLost
     expr: gjallarhorn:alert:value{alertname="BackupLost",severity="critical"} and gjallarhorn:alert:lasted >= 300
     labels:
@@ -509,8 +443,8 @@ groups:
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
       summary: |-
-        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-        {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{end}}
+        {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+        {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
   - alert: BackupUnreadable
     expr: gjallarhorn:alert:value{alertname="BackupUnreadable"} and gjallarhorn:alert:lasted >= 3600
     labels:
@@ -565,29 +499,25 @@ groups:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-coverage"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-coverage"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-backup-coverage"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_data_state{state="dropped"}==1
-      unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
+      label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds < 3600
+      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
       or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -596,7 +526,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(backup_data_state{state="none"}==1
-      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
+      or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
       or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
@@ -604,8 +534,8 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7,"alert_id","/","job","instance","type","data")
-      or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"}==1)
+      label_join(floor(((backup_data_expiry_timestamp_seconds> 0)-time())/86400) < 7,"alert_id","/","job","instance","type","data")
+      or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data)backup_data_state{state="covered"}==1)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupCopyExpiring
@@ -621,7 +551,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-      or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
+      or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
     labels:
       alert_group: gjallarhorn-backup-coverage
       alertname: BackupPoolUnknown
@@ -636,73 +566,49 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
-      or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source) gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
-      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)
-      or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data) backup_data_expiry_timestamp_seconds
+      gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
+      or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}> 0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds
     labels:
       alert_group: gjallarhorn-backup-coverage
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-coverage"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-coverage",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup-coverage"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-coverage",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-coverage"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-coverage"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:alert:evaluated
@@ -710,14 +616,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-coverage
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-coverage"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-coverage"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-coverage"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup-coverage
   - alert: BackupDataDropped

@@ -12,22 +12,19 @@ groups:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-datasets"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-datasets"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-datasets
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-datasets"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-datasets"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-datasets"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:term:percent_of_quota
@@ -37,20 +34,19 @@ groups:
   - record: gjallarhorn:term:low_4
     expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 4d))
   - record: gjallarhorn:term:low_before
-    expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0 + on(job,pool)group_left() max by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance) up)
+    expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0+on(job,pool)group_left()max by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance)up)
   - record: gjallarhorn:term:growth
     expr: |-
-      label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - gjallarhorn:term:low_0,"day","0","","")
-      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
-      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
-      or label_replace(gjallarhorn:term:low_4 - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
+      label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d))-gjallarhorn:term:low_0,"day","0","","")
+      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
+      or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
+      or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
   - record: gjallarhorn:check
     expr: |-
-      label_join((gjallarhorn:term:percent_of_quota >= 90)
-      *on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim) topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
+      label_join((gjallarhorn:term:percent_of_quota >= 90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
       or on(job,instance,pool,dataset)
       gjallarhorn:term:percent_of_quota >= 90
-      or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota >= 90 - 5)and on(job,instance,pool,dataset) gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
+      or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota >= 90-5)and on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
       or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
     labels:
       alert_group: gjallarhorn-datasets
@@ -58,8 +54,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}) > 0
-      and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
+      label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
     labels:
       alert_group: gjallarhorn-datasets
@@ -67,8 +62,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}) > 0
-      and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
+      label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
     labels:
       alert_group: gjallarhorn-datasets
@@ -76,8 +70,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(zfs_pool_readonly==1
-      and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
+      label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
     labels:
       alert_group: gjallarhorn-datasets
@@ -85,82 +78,58 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(ceil(gjallarhorn:term:low_0 /(quantile by(job,instance,pool)(1 / 3,gjallarhorn:term:growth) > 0)) <= 14
-      and count by(job,instance,pool)((gjallarhorn:term:growth)*(14 + 16) > on(job,instance,pool)group_left() gjallarhorn:term:low_0)==4
-      and on(job,instance,pool) zfs_pool_available_bytes
-      or on(job,instance,pool)(ceil(gjallarhorn:term:low_0 /((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
-      and on(job,instance,pool) zfs_pool_available_bytes)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
+      label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)> 0)) <= 14 and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)> on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4 and on(job,instance,pool)zfs_pool_available_bytes
+      or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4> 0)) <= 14+16 and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
+      or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool)gjallarhorn:term:low_before)
     labels:
       alert_group: gjallarhorn-datasets
       alertname: ZfsPoolFillingUp
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"}and on(job,instance) zfs_up==1 unless on(job,instance,pool) zfs_pool_expected
-      or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"}and on(job,instance,pool) zfs_pool_datasets unless on(job,instance,pool,dataset) zfs_dataset_quota_used_ratio
-      or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+      gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected
+      or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"}and on(job,instance,pool)zfs_pool_datasets unless on(job,instance,pool,dataset)zfs_dataset_quota_used_ratio or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
     labels:
       alert_group: gjallarhorn-datasets
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-datasets",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-datasets"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-datasets",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-datasets",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-datasets"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-datasets",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-datasets"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-datasets"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:alert:evaluated
@@ -168,14 +137,7 @@ groups:
     labels:
       alert_group: gjallarhorn-datasets
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datasets"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-datasets"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-datasets"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-datasets"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-datasets
   - alert: ZfsQuotaNearlyFull
@@ -209,7 +171,7 @@ groups:
     annotations:
       action: |-
         Load the key: `zfs load-key {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-        {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+        {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
       condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"}) > 0 and on (job, instance, pool) zfs_pool_expected
       description: Encrypted data on {{$labels.pool}} could be used before the last boot, and its key is not loaded now. Programs may start with empty folders, and backups of them copy nothing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="ZfsDatasetLocked",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
@@ -217,7 +179,7 @@ groups:
       runbook_url: /runbooks/ZfsDatasetLocked
       summary: |-
         {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
+        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
   - alert: ZfsDatasetUnmounted
     expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted >= 900
     labels:
@@ -233,7 +195,7 @@ groups:
       runbook_url: /runbooks/ZfsDatasetUnmounted
       summary: |-
         {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
+        {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
   - alert: ZfsPoolReadOnly
     expr: gjallarhorn:alert:value{alertname="ZfsPoolReadOnly"} and gjallarhorn:alert:lasted >= 900
     labels:

@@ -12,36 +12,42 @@ groups:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-hosts"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-hosts"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-hosts"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-hosts"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-hosts
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-hosts"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-hosts"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-hosts"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-hosts"})
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-hosts"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:term:machines
-    expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename) count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance) last_over_time(gjallarhorn:term:machines[1h])and on(job,instance) node_uname_info unless on(job,instance)(node_uname_info and on(nodename) host_name_info)or on(job,instance) label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+    expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+  - record: gjallarhorn:term:mounts
+    expr: label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
+  - record: gjallarhorn:term:free_part
+    expr: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes)
+  - record: gjallarhorn:term:system_space
+    expr: (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"})
+  - record: gjallarhorn:term:serials
+    expr: label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")
+  - record: gjallarhorn:term:assessed
+    expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
   - record: gjallarhorn:check
     expr: |-
-      label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 10 / 100) < 2
-      or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*10 / 100) < 1.1*2)and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFull"} >= 300)
-      *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
-      or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint) host_filesystem_size_bytes
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))
-      or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+      label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 10/100) < 2
+      or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 1.1*10/100) < 1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"} >= 300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}
+      or gjallarhorn:term:mounts{mountpoint="/"}*3
+      or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
+      or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
+      or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
+      or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
     labels:
       alert_group: gjallarhorn-hosts
       alertname: HostDiskFull
@@ -56,81 +62,58 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning / 4) % 4 > 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)
-      *on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial) smart_disk_info))or on(job,instance,device) group by(job,instance,device)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)))
-      *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))
-      or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+      label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4) % 4> 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")
+      or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)
+      or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
     labels:
       alert_group: gjallarhorn-hosts
       alertname: DiskFailing
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(job,instance,alert_subject) label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-      or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance) min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint) host_filesystem_size_bytes
-      or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance) smartctl_device unless on(job,instance,alert_subject) label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless on(job,instance,device,alert_subject) smartctl_device unless on(job,instance) count by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
+      gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+      or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
     labels:
       alert_group: gjallarhorn-hosts
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-hosts",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-hosts"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-hosts",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-hosts",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-hosts"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-hosts"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-hosts"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-hosts"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-hosts"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:alert:evaluated
@@ -138,14 +121,7 @@ groups:
     labels:
       alert_group: gjallarhorn-hosts
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-hosts"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-hosts"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-hosts"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-hosts
   - alert: HostDiskFull
@@ -156,7 +132,7 @@ groups:
       severity: critical
     annotations:
       action: 'Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.'
-      condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 10
+      condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10
       description: |-
         {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
         Databases and logs cannot write to a full disk ({{$labels.device}}). MicroK8s stops pods when less than 1 GiB is free.
@@ -173,7 +149,7 @@ groups:
     annotations:
       action: 'Copy what you need before you reboot. Then look for errors of the disk: `sudo dmesg -T | tail -50`.'
       condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
-      description: Linux stops writing to a file system after an error, which is often the first sign of a failing disk or SD card.
+      description: Linux stops writing after an error. The disk or SD card may be failing.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskReadOnly",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.mountpoint}}, read-only alert cleared'
       runbook_url: /runbooks/HostDiskReadOnly

@@ -12,53 +12,43 @@ groups:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-microk8s"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-microk8s"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-microk8s
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"})
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-microk8s"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0
-      unless on(cluster) max by(cluster)(quorum_margin unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
-      unless on(cluster) max by(cluster)(quorum_leader_confirmed unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0
-      or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster) gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
-      or(label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+      label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"}) < 0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
+      or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
+      or(label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: KubernetesDown
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")
-      and on(cluster) quorum_api_server_ready==1
-      unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
-      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node) gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
-      or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+      label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")and on(cluster)quorum_api_server_ready==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
+      or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: ApiServerDown
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")
-      unless on(cluster,node) quorum_kubernetes_node_mismatch
-      unless on(cluster,node) max by(cluster,node)(quorum_api_server_ready)==0
-      unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
-      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node) gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
+      label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+      or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
       or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
     labels:
       alert_group: gjallarhorn-microk8s
@@ -66,8 +56,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version) - min by(job,instance,cluster)(quorum_kubernetes_minor_version)) > 0,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+      label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))> 0,"alert_id","/","cluster")
+      or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: UpgradeUnfinished
@@ -75,19 +65,16 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+      or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: VersionSkewUnsupported
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)
-      unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
-      unless on(cluster,node) max by(cluster,node)(quorum_api_server_ready)==0
-      unless on(node)(node_conformity_info and on(job,instance) node_conformity_ok{check="hostname_node"}==0)
-      or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node) gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+      label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)
+      or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
+      or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: NodeListMismatch
@@ -95,77 +82,56 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+      or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
     labels:
       alert_group: gjallarhorn-microk8s
       alertname: NodeRoleLabelWrong
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on() gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
-      or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster) quorum_kubernetes_node_ready unless on(cluster,node) quorum_kubernetes_info{duty="control_plane"}
+      gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
+      or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
     labels:
       alert_group: gjallarhorn-microk8s
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-microk8s"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-microk8s",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-microk8s"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-microk8s",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-microk8s"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-microk8s"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:alert:evaluated
@@ -173,14 +139,7 @@ groups:
     labels:
       alert_group: gjallarhorn-microk8s
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-microk8s"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-microk8s"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-microk8s"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-microk8s"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-microk8s
   - alert: KubernetesDown
@@ -199,7 +158,7 @@ groups:
       over: '{{$labels.cluster}}: Kubernetes down alert cleared'
       runbook_url: /runbooks/KubernetesDown
       summary: |-
-        {{$faults:=query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
+        {{$faults:=query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
         {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
   - alert: ApiServerDown
     expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted >= 300
@@ -217,7 +176,7 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
       runbook_url: /runbooks/ApiServerDown
       summary: |-
-        {{$labels.cluster}}: Kubernetes {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run
+        {{$labels.cluster}}: Kubernetes {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run
         {{- else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
   - alert: NodeNotReady
     expr: gjallarhorn:alert:value{alertname="NodeNotReady"} and gjallarhorn:alert:lasted >= 720
@@ -248,7 +207,7 @@ groups:
       runbook_url: /runbooks/UpgradeUnfinished
       summary: |-
         {{$labels.cluster}}: upgrade is unfinished
-        {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
+        {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
   - alert: VersionSkewUnsupported
     expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted >= 3600
     labels:
@@ -263,7 +222,7 @@ groups:
       over: '{{$labels.cluster}}: version skew alert cleared'
       runbook_url: /runbooks/VersionSkewUnsupported
       summary: |-
-        {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" -}}
+        {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster)|sortByLabel "node" -}}
         1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
   - alert: NodeListMismatch
     expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted >= 1800
@@ -282,7 +241,7 @@ groups:
       over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
       runbook_url: /runbooks/NodeListMismatch
       summary: |-
-        {{$why:=""}}{{range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
+        {{$why:=""}}{{range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
         {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
   - alert: NodeRoleLabelWrong
     expr: gjallarhorn:alert:value{alertname="NodeRoleLabelWrong"} and gjallarhorn:alert:lasted >= 1800
@@ -292,7 +251,7 @@ groups:
       severity: warning
     annotations:
       action: |-
-        {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "label" -}}
+        {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label" -}}
         Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `gjallarhorn-exporter explain quorum`.{{end}}
       condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
       description: A label does not change what a node does. Whoever trusts it misjudges HA, or restarts a voter as if it were a worker.

@@ -12,170 +12,133 @@ groups:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-smart"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-smart"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-smart
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-smart"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-smart"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-smart"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:term:placed_disks
     expr: |-
-      smart_disk_info*on(instance,serial)group_left(pool,vdev) topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial) topk by(instance,device)(1,smart_disk_info)))
-      or on(job,instance,serial) smart_disk_info
+      smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))
+      or on(job,instance,serial)smart_disk_info
   - record: gjallarhorn:term:told_by_zfs
     expr: |-
-      label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev) zfs_vdev_damaged==1,"told_by","zfs_state","","")
-      or on(instance,serial) label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
+      label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")
+      or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
   - record: gjallarhorn:check
     expr: |-
-      label_join((smart_disk_failing==1)
-      *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-      *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial) smart_disk_info)
-      unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial) smart_disk_info)
+      label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+      or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartDiskFailing
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"}) > 0)
-      *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-      *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial) smart_disk_info)
-      unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"}) > 0)and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial) smart_disk_info)
+      label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+      or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartErrorsGrowing
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"}) >= 50)*on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial) smart_disk_info)
+      label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"}) >= 50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartErrorsOld
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) >= 2)
-      *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-      *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
-      unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-      or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) > 0)and on(job,instance,serial) gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial) smart_disk_info)
+      label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) >= 2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+      or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartCableErrors
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((round(100*smart_disk_wear_ratio) >= 90)
-      *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial) smart_disk_info)
+      label_join((round(100*smart_disk_wear_ratio) >= 90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartDiskWorn
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on(job,instance,serial) smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
-      *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-      or on(job,instance,serial)(smart_disk_temperature_celsius > 70 - 3
-      or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"})and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
+      label_join((smart_disk_temperature_celsius> 70 or smart_disk_temperature_celsius> 55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
+      or on(job,instance,serial)(smart_disk_temperature_celsius> 70-3
+      or smart_disk_temperature_celsius> 55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartDiskHot
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(((time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial) smart_disk_state{state="failed"}or(time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 8*86400 and on(job,instance,serial) smart_disk_state{state="idle"}or(time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 36*86400 and on(job,instance,serial) smart_disk_state{state="asleep"})
-      *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-      *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info),"alert_id","/","job","instance","serial")
-      or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time() - smart_disk_read_timestamp_seconds < 86400
-      and on(job,instance,serial) smart_disk_state{state!="failed"}and on(job,instance,serial) smart_disk_info)
+      label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")
+      or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds < 86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
     labels:
       alert_group: gjallarhorn-smart
       alertname: SmartReadingOld
       severity: warning
   - record: gjallarhorn:check
-    expr: gjallarhorn:current{alert_group="gjallarhorn-smart"}and on(job,instance) gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial) smart_disk_info unless on(job,instance,serial) smart_disk_state
+    expr: gjallarhorn:current{alert_group="gjallarhorn-smart"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1 unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state
     labels:
       alert_group: gjallarhorn-smart
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-smart",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-smart"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-smart",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-smart",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-smart"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-smart"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-smart",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-smart"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-smart"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:alert:evaluated
@@ -183,14 +146,7 @@ groups:
     labels:
       alert_group: gjallarhorn-smart
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-smart"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-smart"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-smart"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-smart"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-smart
   - alert: SmartDiskFailing
@@ -212,7 +168,7 @@ groups:
       runbook_url: /runbooks/SmartDiskFailing
       summary: |-
         {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}
-        {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (. | sortByLabel "problem" | first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
+        {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (. | sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
   - alert: SmartErrorsGrowing
     expr: gjallarhorn:alert:value{alertname="SmartErrorsGrowing"}
     labels:
@@ -226,7 +182,7 @@ groups:
       condition: smart_disk_errors_new{kind!="cable"} > 0 or smart_disk_errors{kind="pending"} > 0
       description: |-
         The disk cannot read some sectors, or has counted new errors within three days
-        {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+        {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}}, media errors alert cleared'
       runbook_url: /runbooks/SmartErrorsGrowing

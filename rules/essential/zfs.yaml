@@ -12,59 +12,54 @@ groups:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-zfs"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-zfs"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:term:percent_full
-    expr: floor(100*(1 - zfs_pool_available_bytes / zfs_pool_usable_bytes or zfs_pool_allocated_bytes / zfs_pool_size_bytes unless on(job,instance,pool) last_over_time(zfs_pool_available_bytes[1d])))
+    expr: floor(100*(1-zfs_pool_available_bytes/zfs_pool_usable_bytes or zfs_pool_allocated_bytes/zfs_pool_size_bytes unless on(job,instance,pool)last_over_time(zfs_pool_available_bytes[1d])))
   - record: gjallarhorn:term:last_scrub
     expr: |-
       zfs_pool_last_scrub_completed_timestamp_seconds
       or on(job,instance,pool)
-      (zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool) zfs_pool_info)
+      (zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool)zfs_pool_info)
       or on(job,instance,pool)
-      (zfs_pool_first_seen_timestamp_seconds and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
+      (zfs_pool_first_seen_timestamp_seconds and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
   - record: gjallarhorn:check
     expr: |-
       label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}
-      unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
+      or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsPoolSuspended
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool) zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
+      label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
       or
-      (max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
+      (max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining < 0)
       or
-      max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool) zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-      or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state
-      unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
+      max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)
+      or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
+      or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsPoolUnavailable
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(zfs_pool_txg_syncing_seconds > 60,"alert_id","/","job","instance","pool")
+      label_join(zfs_pool_txg_syncing_seconds> 60,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
     labels:
       alert_group: gjallarhorn-zfs
@@ -80,7 +75,7 @@ groups:
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - zfs_pool_removed_timestamp_seconds < 3600,"alert_id","/","job","instance","pool")
+      label_join(time()-zfs_pool_removed_timestamp_seconds < 3600,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolRemoved"}and on(job,instance,pool)(zfs_pool_removed_timestamp_seconds or zfs_pool_state)
     labels:
       alert_group: gjallarhorn-zfs
@@ -88,30 +83,27 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
-      or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
+      label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed> 0) <= 0
+      or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"}) <= 0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
       or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
-      or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
-      unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
+      or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsRedundancyExhausted
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(zfs_pool_state{state="degraded"}==1
-      unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-      or(zfs_pool_state{state="degraded"}==0) + 1 and on(job,instance,pool) zfs_pool_failed_disks
-      or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
-      or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0
-      unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
+      label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool)zfs_pool_redundancy_remaining)
+      or(zfs_pool_state{state="degraded"}==0)+1 and on(job,instance,pool)zfs_pool_failed_disks
+      or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
+      or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0 unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsPoolDegraded
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(zfs_pool_data_errors > 0,"alert_id","/","job","instance","pool")
+      label_join(zfs_pool_data_errors> 0,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
     labels:
       alert_group: gjallarhorn-zfs
@@ -119,67 +111,51 @@ groups:
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
-      *on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev) max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))
-      > 0
-      unless on(job,instance,pool,vdev) zfs_disk_earlier_errors{was="faulted"}
-      or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))
-      *on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}) > 0)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)
-      *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-      or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool) zfs_vdev_errors_total
-      and on(job,instance,pool) zfs_vdev_info
+      label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))
+      > 0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}
+      or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})> 0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+      or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsDeviceErrors
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
-      - on(job,instance,pool,vdev)group_left()
+      label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
+      -on(job,instance,pool,vdev)group_left()
       min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))
       > 0
-      or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})
-      and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
-      and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskSlow"})
-      *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-      or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool) zfs_vdev_slow_ios_total
-      and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
-      and on(job,instance,pool) zfs_vdev_info
+      or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])> 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+      or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsDiskSlow
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
-      *on(job,instance,pool,vdev)group_left(class,disk)
+      label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)
       topk by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})
-      ==1
-      unless on(job,instance,pool,vdev) zfs_vdev_aux{reason="spared"})
-      *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-      or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool) zfs_vdev_state
-      and on(job,instance,pool) zfs_vdev_info
+      ==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+      or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state and on(job,instance,pool)zfs_vdev_info
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsSpareFailed
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(zfs_scan_active{function="resilver"}==1
-      and on(job,instance,pool)
+      label_join(zfs_scan_active{function="resilver"}==1 and on(job,instance,pool)
       max by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}
       or zfs_scan_active{function="resilver"}==0
-      or changes(zfs_scan_issued_bytes{function="resilver"}[15m]) > 0)
+      or changes(zfs_scan_issued_bytes{function="resilver"}[15m])> 0)
     labels:
       alert_group: gjallarhorn-zfs
       alertname: ZfsResilverStalled
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor((time() -(gjallarhorn:term:last_scrub)) / 86400) >= 35
-      unless on(job,instance,pool)
-      (last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool) last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")
+      label_join(floor((time()-(gjallarhorn:term:last_scrub))/86400) >= 35 unless on(job,instance,pool)
+      (last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool)last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
     labels:
       alert_group: gjallarhorn-zfs
@@ -188,7 +164,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(gjallarhorn:term:percent_full >= 90
-      or on(job,instance,pool)(gjallarhorn:term:percent_full >= 90 - 2)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
+      or on(job,instance,pool)(gjallarhorn:term:percent_full >= 90-2)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
     labels:
       alert_group: gjallarhorn-zfs
@@ -196,10 +172,9 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(gjallarhorn:term:percent_full >= 95
-      and on(job,instance,pool)
-      (zfs_pool_available_bytes + 12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128*2^30) - zfs_pool_allocated_bytes - 12*3600*deriv(zfs_pool_allocated_bytes[6h])) <= 0.001*zfs_pool_size_bytes
-      or on(job,instance,pool)(gjallarhorn:term:percent_full >= 95 - 1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
+      label_join(gjallarhorn:term:percent_full >= 95 and on(job,instance,pool)
+      (zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h])) <= 0.001*zfs_pool_size_bytes
+      or on(job,instance,pool)(gjallarhorn:term:percent_full >= 95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
       or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
     labels:
       alert_group: gjallarhorn-zfs
@@ -207,72 +182,49 @@ groups:
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance) zfs_up==1
-      or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
-      or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)
-      or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance) zfs_up==1 unless on(job,instance,pool) zfs_pool_expected
-      or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+      gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1
+      or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
     labels:
       alert_group: gjallarhorn-zfs
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-zfs"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-zfs",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-zfs",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-zfs"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-zfs",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-zfs"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-zfs"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:alert:evaluated
@@ -280,14 +232,7 @@ groups:
     labels:
       alert_group: gjallarhorn-zfs
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-zfs"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-zfs"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-zfs
   - alert: ZfsPoolSuspended

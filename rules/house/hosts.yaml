@@ -12,33 +12,29 @@ groups:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-hosts"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-hosts"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-hosts
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-house-hosts"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:term:house_machines
-    expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename) count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance) last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance) node_uname_info unless on(job,instance)(node_uname_info and on(nodename) host_name_info)or on(job,instance) label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+    expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or on(job,instance)last_over_time(gjallarhorn:term:house_machines[1h])and on(job,instance)node_uname_info unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
   - record: gjallarhorn:check
     expr: |-
-      label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1 - 90 / 100) < 20
-      or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*(1 - 90 / 100)) < 1.1*20)and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)
-      *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFilling"}
+      label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1-90/100) < 20
+      or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint!~".*/kubelet/.*|/boot.*"})/2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*(1-90/100)) < 1.1*20)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFilling"} >= 3600)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFilling"}
       or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint) host_filesystem_size_bytes
+      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes
       or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")
       or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))
       or gjallarhorn:current{alertname="HostDiskFilling"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
@@ -48,10 +44,9 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free{fstype=~"ext4|f2fs"}) /(node_filesystem_files or host_filesystem_files)) < 5)
-      *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostInodesLow"}
+      label_join((100*min by(job,instance,device)((node_filesystem_files_free{fstype=~"ext4|f2fs"}or host_filesystem_files_free{fstype=~"ext4|f2fs"})/(node_filesystem_files or host_filesystem_files)) < 5)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostInodesLow"}
       or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint) host_filesystem_size_bytes
+      or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint)host_filesystem_size_bytes
       or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")or 0*node_filesystem_files)^0,"alert_id","/","job","instance","device")
       or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free))
       or gjallarhorn:current{alertname="HostInodesLow"}and on(job,instance,device,alert_subject)(node_filesystem_files_free and node_filesystem_files or host_filesystem_files_free)
@@ -61,18 +56,16 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(resets((node_time_seconds - node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds
-      and on(job,instance) host_boot_age_seconds offset 15m
-      or node_time_seconds and node_boot_time_seconds
-      and on(job,instance) node_boot_time_seconds offset 15m)
+      label_join(max by(job,instance)(resets((node_time_seconds-node_boot_time_seconds or host_boot_age_seconds)[1h:1m])) >= 3,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="HostRebootLoop"}and on(job,instance)(host_boot_age_seconds and on(job,instance)host_boot_age_seconds offset 15m
+      or node_time_seconds and node_boot_time_seconds and on(job,instance)node_boot_time_seconds offset 15m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostRebootLoop
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(100*(max by(job,instance)(host_memory_usable_bytes / host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes) +(max by(job,instance)(clamp_min(node_zfs_arc_size - node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes))) / max by(job,instance)(node_memory_MemTotal_bytes)) < 5,"alert_id","/","job","instance")
+      label_join(100*(max by(job,instance)(host_memory_usable_bytes/host_memory_size_bytes)or(max by(job,instance)(node_memory_MemAvailable_bytes)+(max by(job,instance)(clamp_min(node_zfs_arc_size-node_zfs_arc_c_min,0))or 0*max by(job,instance)(node_memory_MemAvailable_bytes)))/max by(job,instance)(node_memory_MemTotal_bytes)) < 5,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="HostMemoryLow"}and on(job,instance)(node_memory_MemAvailable_bytes and node_memory_MemTotal_bytes or host_memory_usable_bytes)
     labels:
       alert_group: gjallarhorn-house-hosts
@@ -80,38 +73,33 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m]))) > 0,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)(host_oom_kills_total
-      and on(job,instance) host_oom_kills_total offset 13m
-      or node_vmstat_oom_kill
-      and on(job,instance) node_vmstat_oom_kill offset 13m)
+      label_join(floor(max by(job,instance)(increase(node_vmstat_oom_kill[15m])or increase(host_oom_kills_total[15m])))> 0,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="HostOutOfMemory"}and on(job,instance)(host_oom_kills_total and on(job,instance)host_oom_kills_total offset 13m
+      or node_vmstat_oom_kill and on(job,instance)node_vmstat_oom_kill offset 13m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostOutOfMemory
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h]))) > 0,"alert_id","/","job","instance")
-      or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id) time() - gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total
-      and on(job,instance) node_edac_uncorrectable_errors_total offset 15m)
+      label_join(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_uncorrectable_errors_total[1h])))> 0,"alert_id","/","job","instance")
+      or(label_replace(gjallarhorn:current{alertname="EccUncorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccUncorrected"} < 3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccUncorrected"})and on(job,instance)(node_edac_uncorrectable_errors_total and on(job,instance)node_edac_uncorrectable_errors_total offset 15m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: EccUncorrected
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d])))) > 10,"alert_id","/","job","instance")
-      or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id) time() - gjallarhorn:alert:open{alertname="EccCorrected"} < 3600,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total
-      and on(job,instance) node_edac_correctable_errors_total offset 15m)
+      label_join(floor(sum by(job,instance)(max by(job,instance,controller)(increase(node_edac_correctable_errors_total[1d]))))> 10,"alert_id","/","job","instance")
+      or(label_replace(gjallarhorn:current{alertname="EccCorrected"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="EccCorrected"} < 3600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EccCorrected"})and on(job,instance)(node_edac_correctable_errors_total and on(job,instance)node_edac_correctable_errors_total offset 15m)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: EccCorrected
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left() min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius > 40) < 130) - 5)
-      or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left() min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius > 40) < 130) - 5 - 3))and on(job,instance,chip) gjallarhorn:held{alertname="HostTooHot"} >= 600)
-      *on(job,instance,chip)group_left(alert_subject) topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")
+      label_join((max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius> 40) < 130)-5)
+      or on(job,instance,chip)(max by(job,instance,chip)(node_hwmon_temp_celsius >= on(job,instance,chip,sensor)group_left()min by(job,instance,chip,sensor)((node_hwmon_temp_crit_celsius> 40) < 130)-5-3))and on(job,instance,chip)gjallarhorn:held{alertname="HostTooHot"} >= 600)*on(job,instance,chip)group_left(alert_subject)topk by(job,instance,chip)(1,label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")or 0*node_hwmon_temp_celsius)^0,"alert_id","/","job","instance","chip")
       or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,alert_subject)(label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")and on(job,instance,chip)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius))
       or gjallarhorn:current{alertname="HostTooHot"}and on(job,instance,chip,alert_subject)(node_hwmon_temp_celsius and node_hwmon_temp_crit_celsius)
     labels:
@@ -130,89 +118,66 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(job,instance,name)(node_systemd_unit_state{state="failed",name=~".+[.](service|mount)",name!~"(fwupd-refresh|motd-news|apt-news|esm-cache|openipmi|smartmontools|smartd|nvmf-autoconnect|.*-wait-online)[.]service"})==1,"alert_id","/","job","instance","name")
-      or gjallarhorn:current{alertname="HostUnitFailed"}and on(job,instance) node_systemd_unit_state{state="failed"}
+      or gjallarhorn:current{alertname="HostUnitFailed"}and on(job,instance)node_systemd_unit_state{state="failed"}
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostUnitFailed
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"}) > 0) / 125000 <(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left() max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left() max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"}) > 0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d]))) / 125000
-      or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"}) > 0) / 125000 <= max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"} < 6*86400))and on(job,instance,device) gjallarhorn:held{alertname="HostLinkSlow"} >= 900)
-      *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"}) > 0))^0,"alert_id","/","job","instance","device")
-      or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device) max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"}) > 0))
-      or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject) max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"}) > 0)
+      label_join((max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)/125000 <(max by(job,instance,device)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,alert_subject)group_left()max by(job,instance,alert_subject)(max_over_time((label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")*on(job,instance,device)group_left()max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))[7d:15m])))or max by(job,instance,device)(max_over_time(node_network_speed_bytes{device=~"(en|eth).+"}[7d])or max_over_time(host_network_speed_bytes[7d])))/125000
+      or on(job,instance,device)(max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)/125000 <= max by(job,instance,device)(gjallarhorn:last{alertname="HostLinkSlow"}and gjallarhorn:held{alertname="HostLinkSlow"} < 6*86400))and on(job,instance,device)gjallarhorn:held{alertname="HostLinkSlow"} >= 900)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")or 0*max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))^0,"alert_id","/","job","instance","device")
+      or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,alert_subject)(label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")and on(job,instance,device)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0))
+      or gjallarhorn:current{alertname="HostLinkSlow"}and on(job,instance,device,alert_subject)max by(job,instance,device)((node_network_speed_bytes{device=~"(en|eth).+"}or host_network_speed_bytes{device=~"(en|eth).+"})> 0)
     labels:
       alert_group: gjallarhorn-house-hosts
       alertname: HostLinkSlow
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"HostDiskFilling|HostInodesLow"}and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(job,instance,alert_subject) label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-      or gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject) label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance) node_network_info)
-      or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance) node_hwmon_temp_celsius unless on(job,instance,alert_subject) label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject) node_hwmon_temp_celsius
-      or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance) node_time_seconds unless on(job,instance) node_scrape_collector_success{collector="systemd"}
+      gjallarhorn:current{alertname=~"HostDiskFilling|HostInodesLow"}and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(job,instance,alert_subject)label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+      or gjallarhorn:current{alertname=~"HostLinkSlow"}and on(job,instance)(node_network_speed_bytes or host_network_info)unless on(job,instance,alert_subject)label_replace(node_network_info{device=~"eth.+"}or host_network_info{device=~"eth.+"},"alert_subject","$1","address","(.*)")unless on(job,instance,device,alert_subject)(node_network_speed_bytes or host_network_info)unless on(job,instance,device)(node_network_speed_bytes unless on(job,instance)node_network_info)or gjallarhorn:current{alertname=~"HostTooHot"}and on(job,instance)node_hwmon_temp_celsius unless on(job,instance,alert_subject)label_replace(label_replace(node_nvme_info{serial!=""},"chip","nvme_$1","device","(.*)"),"alert_subject","$1","serial","(.*)")unless on(job,instance,chip,alert_subject)node_hwmon_temp_celsius or gjallarhorn:current{alertname=~"HostUnitFailed"}and on(job,instance)node_time_seconds unless on(job,instance)node_scrape_collector_success{collector="systemd"}
     labels:
       alert_group: gjallarhorn-house-hosts
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-hosts"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-hosts",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-hosts"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-hosts",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-hosts"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-hosts"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:alert:evaluated
@@ -220,14 +185,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-hosts
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-hosts"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-hosts"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-hosts"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-hosts
   - alert: HostDiskFilling

@@ -12,27 +12,24 @@ groups:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-kubernetes"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-house-kubernetes"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-house-kubernetes"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(instance)(label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}==0)unless on(node) kube_node_spec_unschedulable==1,"instance","$1","node","(.+)")),"alert_id","/","instance")
+      label_join(max by(instance)(label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}==0)unless on(node)kube_node_spec_unschedulable==1,"instance","$1","node","(.+)")),"alert_id","/","instance")
       or gjallarhorn:current{alertname="KubeNodeDown"}and on(instance)(label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")==1)
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -41,15 +38,15 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max by(instance,condition)(label_replace(max by(node,condition)(kube_node_status_condition{condition=~"DiskPressure|MemoryPressure",status="true"})==1,"instance","$1","node","(.+)")),"alert_id","/","instance","condition")
-      or gjallarhorn:current{alertname="KubeNodeEvicting"}and on(instance,condition)(label_replace(max by(node,condition)(kube_node_status_condition{status="true"})unless on(node,condition) kube_node_status_condition{status="unknown"}==1,"instance","$1","node","(.+)"))
+      or gjallarhorn:current{alertname="KubeNodeEvicting"}and on(instance,condition)(label_replace(max by(node,condition)(kube_node_status_condition{status="true"})unless on(node,condition)kube_node_status_condition{status="unknown"}==1,"instance","$1","node","(.+)"))
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: KubeNodeEvicting
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas > 0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas > 0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled > 0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
-      or(label_replace(gjallarhorn:current{alertname="AppDown"} >= 900 and on(alert_id) time() - gjallarhorn:alert:open{alertname="AppDown"} < 60,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)")) > 0)
+      label_join(max by(namespace,app)(label_replace(kube_deployment_status_replicas_available==0 and kube_deployment_spec_replicas> 0,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready==0 and kube_statefulset_replicas> 0,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available==0 and kube_daemonset_status_desired_number_scheduled> 0,"app","$1","daemonset","(.+)")),"alert_id","/","namespace","app")
+      or(label_replace(gjallarhorn:current{alertname="AppDown"} >= 900 and on(alert_id)time()-gjallarhorn:alert:open{alertname="AppDown"} < 60,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="AppDown"})and on(namespace,app)((label_replace(kube_deployment_status_replicas_available,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_status_replicas_ready,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_number_available,"app","$1","daemonset","(.+)"))> 0)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: AppDown
@@ -64,22 +61,17 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))
-      and on(namespace,pod)
-      (increase(kube_pod_container_status_restarts_total[15m]) > 0 and on(namespace,pod,container) kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))
-      *on(namespace,pod)group_left(alert_subject) topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")
-      or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info
-      and on(namespace,pod) kube_pod_container_status_restarts_total offset 13m
-      and on(namespace,pod) kube_pod_container_status_last_terminated_reason)
+      label_join((max by(namespace,pod,instance)(label_replace(max by(namespace,pod,node)(kube_pod_info),"instance","$1","node","(.+)"))and on(namespace,pod)
+      (increase(kube_pod_container_status_restarts_total[15m])> 0 and on(namespace,pod,container)kube_pod_container_status_last_terminated_reason{reason="OOMKilled"}==1))*on(namespace,pod)group_left(alert_subject)topk by(namespace,pod)(1,label_replace(label_join(kube_pod_info,"alert_subject","/","namespace","pod"),"alert_subject","$1","alert_subject","(.+)-[b-df-hj-np-tv-z2-9]{6,10}-.{5}"))^0,"alert_id","/","namespace","pod")
+      or gjallarhorn:current{alertname="AppOutOfMemory"}and on(namespace,pod)(kube_pod_info and on(namespace,pod)kube_pod_container_status_restarts_total offset 13m and on(namespace,pod)kube_pod_container_status_last_terminated_reason)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: AppOutOfMemory
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 5 / 100 and kubelet_volume_stats_available_bytes < 10*2^30)
-      unless on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
-      or on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 1.2*5 / 100 and kubelet_volume_stats_available_bytes < 1.2*10*2^30))and on(namespace,persistentvolumeclaim) gjallarhorn:held{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
+      label_join(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 5/100 and kubelet_volume_stats_available_bytes < 10*2^30)unless on(namespace,persistentvolumeclaim)(last_over_time(kube_persistentvolumeclaim_info{storageclass=~".*(hostpath|local-path).*"}[1h])or last_over_time(kube_persistentvolumeclaim_access_mode{access_mode="ReadOnlyMany"}[1h]))
+      or on(namespace,persistentvolumeclaim)(100*min by(namespace,persistentvolumeclaim)((kubelet_volume_stats_available_bytes/kubelet_volume_stats_capacity_bytes unless kubelet_volume_stats_used_bytes==0) < 1.2*5/100 and kubelet_volume_stats_available_bytes < 1.2*10*2^30))and on(namespace,persistentvolumeclaim)gjallarhorn:held{alertname="VolumeFull"} >= 300,"alert_id","/","namespace","persistentvolumeclaim")
       or gjallarhorn:current{alertname="VolumeFull"}and on(namespace,persistentvolumeclaim)(kubelet_volume_stats_available_bytes and kubelet_volume_stats_capacity_bytes)
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -87,8 +79,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(namespace,cronjob)((kube_cronjob_status_last_schedule_time > kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time)unless kube_cronjob_spec_suspend==1)
-      unless(max by(namespace,cronjob)(kube_cronjob_status_active > 0 and time() - kube_cronjob_status_last_schedule_time < 64800)unless max by(namespace,cronjob)(gjallarhorn:held{alertname="CronJobFailing"}or changes(kube_cronjob_status_last_schedule_time[6h]) > 1)),"alert_id","/","namespace","cronjob")
+      label_join(max by(namespace,cronjob)((kube_cronjob_status_last_schedule_time> kube_cronjob_status_last_successful_time or kube_cronjob_status_last_schedule_time unless kube_cronjob_status_last_successful_time)unless kube_cronjob_spec_suspend==1)unless(max by(namespace,cronjob)(kube_cronjob_status_active> 0 and time()-kube_cronjob_status_last_schedule_time < 64800)unless max by(namespace,cronjob)(gjallarhorn:held{alertname="CronJobFailing"}or changes(kube_cronjob_status_last_schedule_time[6h])> 1)),"alert_id","/","namespace","cronjob")
       or gjallarhorn:current{alertname="CronJobFailing"}and on(namespace,cronjob)(kube_cronjob_status_last_successful_time >= kube_cronjob_status_last_schedule_time)
     labels:
       alert_group: gjallarhorn-house-kubernetes
@@ -96,84 +87,57 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) / sum(rate(coredns_dns_responses_total[5m])) > 10
-      and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m])) > 0.2,"alert_id","/")
-      or gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total
-      and on() coredns_dns_responses_total offset 3m)
+      label_join(100*sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))/sum(rate(coredns_dns_responses_total[5m]))> 10 and sum(rate(coredns_dns_responses_total{rcode="SERVFAIL"}[5m]))> 0.2,"alert_id","/")
+      or gjallarhorn:current{alertname="ClusterDnsFailing"}and on()(coredns_dns_responses_total and on()coredns_dns_responses_total offset 3m)
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alertname: ClusterDnsFailing
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"AppDown|AppUpdateFailed"}and on() kube_deployment_spec_replicas unless on(namespace,app)(label_replace(kube_deployment_spec_replicas,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_replicas,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_desired_number_scheduled,"app","$1","daemonset","(.+)")) > 0
-      or gjallarhorn:current{alertname=~"CronJobFailing"}and on() kube_pod_info unless on(namespace,cronjob) kube_cronjob_spec_suspend==0
-      or gjallarhorn:current{alertname=~"VolumeFull"}and on() kube_pod_info unless on(namespace,persistentvolumeclaim) kube_persistentvolumeclaim_info
-      or gjallarhorn:current{alertname=~"AppOutOfMemory"}and on() kube_pod_info unless on(namespace,pod) kube_pod_info
-      or gjallarhorn:current{alertname=~"KubeNodeDown"}and on() label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")
-      or gjallarhorn:current{alertname=~"KubeNodeEvicting"}and on() label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")unless on(instance) label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")
-      or gjallarhorn:current{alertname=~"ClusterDnsFailing"}and on() up unless on()(up and on(job) present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
+      gjallarhorn:current{alertname=~"AppDown|AppUpdateFailed"}and on()kube_deployment_spec_replicas unless on(namespace,app)(label_replace(kube_deployment_spec_replicas,"app","$1","deployment","(.+)")or label_replace(kube_statefulset_replicas,"app","$1","statefulset","(.+)")or label_replace(kube_daemonset_status_desired_number_scheduled,"app","$1","daemonset","(.+)"))> 0
+      or gjallarhorn:current{alertname=~"CronJobFailing"}and on()kube_pod_info unless on(namespace,cronjob)kube_cronjob_spec_suspend==0 or gjallarhorn:current{alertname=~"VolumeFull"}and on()kube_pod_info unless on(namespace,persistentvolumeclaim)kube_persistentvolumeclaim_info or gjallarhorn:current{alertname=~"AppOutOfMemory"}and on()kube_pod_info unless on(namespace,pod)kube_pod_info or gjallarhorn:current{alertname=~"KubeNodeDown"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"KubeNodeEvicting"}and on()label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")unless on(instance)label_replace(max by(node)(kube_node_status_condition{condition="Ready",status="true"}),"instance","$1","node","(.+)")or gjallarhorn:current{alertname=~"ClusterDnsFailing"}and on()up unless on()(up and on(job)present_over_time(coredns_dns_responses_total{rcode="NOERROR"}[1d]))
     labels:
       alert_group: gjallarhorn-house-kubernetes
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-house-kubernetes"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-house-kubernetes",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-house-kubernetes"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-house-kubernetes",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-house-kubernetes"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-house-kubernetes"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:alert:evaluated
@@ -181,14 +145,7 @@ groups:
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-house-kubernetes"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-house-kubernetes"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-house-kubernetes"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-house-kubernetes
   - alert: KubeNodeDown

@@ -12,50 +12,41 @@ groups:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-optional"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-backup-optional"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-backup-optional"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:check
     expr: |-
-      label_join(time() - backup_running_since_timestamp_seconds
-      and backup_run_deadline_timestamp_seconds < time(),"alert_id","/","job","instance","target","item")
-      or gjallarhorn:current{alertname="BackupTakesTooLong"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds
-      unless on(job,instance,target) label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")
-      unless on(job,instance)(gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      unless on(job,instance,target,item)(backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds))
+      label_join(time()-backup_running_since_timestamp_seconds and backup_run_deadline_timestamp_seconds < time(),"alert_id","/","job","instance","target","item")
+      or gjallarhorn:current{alertname="BackupTakesTooLong"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items)unless on(job,instance,target,item)(backup_running_since_timestamp_seconds unless backup_run_deadline_timestamp_seconds))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupTakesTooLong
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_in_future_timestamp_seconds - time() > 0,"alert_id","/","job","instance","target","item")
+      label_join(backup_in_future_timestamp_seconds-time()> 0,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupInFuture"}and on(job,instance,target,item)(backup_in_future_timestamp_seconds
-      or backup_last_success_timestamp_seconds
-      unless on(job,instance,target) label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")
-      unless on(job,instance)(gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items))
+      or backup_last_success_timestamp_seconds unless on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==0,"target","$1","item","(.*)")unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupInFuture
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(backup_stale_locks > 0,"alert_id","/","job","instance","target")
+      label_join(backup_stale_locks> 0,"alert_id","/","job","instance","target")
       or gjallarhorn:current{alertname="BackupStaleLock"}and on(job,instance,target)(backup_stale_locks)
     labels:
       alert_group: gjallarhorn-backup-optional
@@ -66,16 +57,15 @@ groups:
       label_join(backup_free_bytes
       < on(job,instance,target)group_left()
       0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d))
-      or on(job,instance,target)(backup_free_bytes < on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes + on(job,target)group_left() max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance) up)))and on(job,instance,target) gjallarhorn:held{alertname="BackupSpaceLow"} >= 21600,"alert_id","/","job","instance","target")
-      or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes
-      and on(job,instance,target) max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes + on(job,target)group_left() max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance) up)))
+      or on(job,instance,target)(backup_free_bytes < on(job,instance,target)group_left() 0.5*max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))and on(job,instance,target)gjallarhorn:held{alertname="BackupSpaceLow"} >= 21600,"alert_id","/","job","instance","target")
+      or gjallarhorn:current{alertname="BackupSpaceLow"}and on(job,instance,target)(backup_free_bytes and on(job,instance,target)max by(job,instance,target)(last_over_time(backup_free_bytes[1h] offset 7d)or on(job,instance,target) 0*backup_free_bytes+on(job,target)group_left()max by(job,target)(last_over_time(backup_free_bytes[1h] offset 7d)unless on(job,instance)up)))
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupSpaceLow
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor((time() - backup_verified_timestamp_seconds) / 86400) >= 35,"alert_id","/","job","instance","target","item")
+      label_join(floor((time()-backup_verified_timestamp_seconds)/86400) >= 35,"alert_id","/","job","instance","target","item")
       or gjallarhorn:current{alertname="BackupVerifyOverdue"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
@@ -83,92 +73,67 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(kind,location)(group by(instance,kind,location)(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"})) > 1,"alert_id","/","kind","location")
-      or gjallarhorn:current{alertname="BackupWatchedTwice"}and on(kind,location) backup_target_info
-      unless on(kind,location)(last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])and on(job,instance) up unless on(job,instance) gjallarhorn_build_info)
+      label_join(count by(kind,location)(group by(instance,kind,location)(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}))> 1,"alert_id","/","kind","location")
+      or gjallarhorn:current{alertname="BackupWatchedTwice"}and on(kind,location)backup_target_info unless on(kind,location)(last_over_time(backup_target_info{kind=~"velero|cronjobs|volumesnapshots"}[1d])and on(job,instance)up unless on(job,instance)gjallarhorn_build_info)
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupWatchedTwice
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join((sum by(asset,place)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on() up unless on(job,instance) up))and on(asset,place) backup_asset_fresh_copies{place="offsite"}) < on(asset)group_left() max by(asset)(backup_asset_needed_offsite_copies))
+      label_join((sum by(asset,place)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset,place)backup_asset_fresh_copies{place="offsite"}) < on(asset)group_left()max by(asset)(backup_asset_needed_offsite_copies))
       or on(asset)
-      (sum by(asset)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on() up unless on(job,instance) up))and on(asset) backup_asset_fresh_copies) < on(asset) max by(asset)(backup_asset_needed_copies)),"alert_id","/","asset","place")
-      or(label_replace(gjallarhorn:current{alertname="BackupCopiesMissing"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="BackupCopiesMissing"})and on(asset) backup_asset_fresh_copies
-      and on(asset) backup_asset_needed_copies
+      (sum by(asset)(max by(instance,asset,place)(last_over_time(backup_asset_fresh_copies[1h])unless(last_over_time(backup_asset_fresh_copies[1h])and on()up unless on(job,instance)up))and on(asset)backup_asset_fresh_copies) < on(asset)max by(asset)(backup_asset_needed_copies)),"alert_id","/","asset","place")
+      or(label_replace(gjallarhorn:current{alertname="BackupCopiesMissing"} >= 3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupCopiesMissing"} < 360,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupCopiesMissing"})and on(asset)backup_asset_fresh_copies and on(asset)backup_asset_needed_copies
     labels:
       alert_group: gjallarhorn-backup-optional
       alertname: BackupCopiesMissing
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alertname=~"BackupCopiesMissing"}and on() backup_target_info unless on(asset) backup_asset_needed_copies unless on() up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"BackupWatchedTwice"}and on() gjallarhorn_build_info unless on(kind,location) backup_target_info unless on() up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance)(gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target) label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance,target,item) backup_last_success_timestamp_seconds unless on(job,instance)(gjallarhorn_series_dropped{role="backup"} > 0 or backup_left_out_targets > 0 or backup_left_out_items)
-      or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
+      gjallarhorn:current{alertname=~"BackupCopiesMissing"}and on()backup_target_info unless on(asset)backup_asset_needed_copies unless on()up{job=~".*gjallarhorn-exporter.*"}==0
+      or gjallarhorn:current{alertname=~"BackupWatchedTwice"}and on()gjallarhorn_build_info unless on(kind,location)backup_target_info unless on()up{job=~".*gjallarhorn-exporter.*"}==0 or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupStaleLock|BackupSpaceLow|BackupVerifyOverdue"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target)label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless on(job,instance,target,item)backup_last_success_timestamp_seconds unless on(job,instance)(gjallarhorn_series_dropped{role="backup"}> 0 or backup_left_out_targets> 0 or backup_left_out_items)or gjallarhorn:current{alertname=~"BackupTakesTooLong|BackupInFuture|BackupVerifyOverdue"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-backup-optional
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-backup-optional"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-backup-optional",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-backup-optional"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-backup-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-backup-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-backup-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:alert:evaluated
@@ -176,14 +141,7 @@ groups:
     labels:
       alert_group: gjallarhorn-backup-optional
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-optional"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-backup-optional"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-backup-optional"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-backup-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-backup-optional
   - alert: BackupTakesTooLong

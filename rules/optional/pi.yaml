@@ -12,28 +12,24 @@ groups:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-pi-optional"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-pi-optional"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-pi-optional"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:check
     expr: |-
-      label_join(rpi_throttle_occurred_since_boot{condition="under_voltage"}==1
-      unless rpi_throttle_events_total{condition="under_voltage"} > 0,"alert_id","/","job","instance")
+      label_join(rpi_throttle_occurred_since_boot{condition="under_voltage"}==1 unless rpi_throttle_events_total{condition="under_voltage"}> 0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiUnderVoltageSinceBoot"}and on(job,instance)(rpi_throttle_occurred_since_boot{condition="under_voltage"})
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -41,17 +37,16 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100*max by(job,instance)(rpi_clock_measured_hertz{clock="arm"}) / on(job,instance) max by(job,instance)(rpi_clock_requested_hertz{clock="arm"})) < 80,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiClockBelowRequested"}and on(job,instance)(rpi_clock_measured_hertz{clock="arm"}
-      and on(job,instance) rpi_clock_requested_hertz{clock="arm"})
+      label_join(floor(100*max by(job,instance)(rpi_clock_measured_hertz{clock="arm"})/on(job,instance)max by(job,instance)(rpi_clock_requested_hertz{clock="arm"})) < 80,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="PiClockBelowRequested"}and on(job,instance)(rpi_clock_measured_hertz{clock="arm"}and on(job,instance)rpi_clock_requested_hertz{clock="arm"})
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiClockBelowRequested
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75
-      or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) > 75 - 3)and on(job,instance) gjallarhorn:held{alertname="PiHot"} >= 600,"alert_id","/","job","instance")
+      label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})> 75
+      or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})> 75-3)and on(job,instance)gjallarhorn:held{alertname="PiHot"} >= 600,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -59,9 +54,8 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(rpi_throttle_active{condition="soft_temperature_limit"}==1
-      unless on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
-      or on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1)and on(job,instance) gjallarhorn:held{alertname="PiSoftTempLimit"} >= 900,"alert_id","/","job","instance")
+      label_join(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}) >= 80)
+      or on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1)and on(job,instance)gjallarhorn:held{alertname="PiSoftTempLimit"} >= 900,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiSoftTempLimit"}and on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"})
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -78,7 +72,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(rpi_fan_expected==0 and max_over_time(rpi_fan_expected[1d])==1
-      or on(job,instance)(rpi_fan_expected==0 and on(job,instance) gjallarhorn:held{alertname="PiFanGone"} < 23*3600)and on(job,instance) gjallarhorn:held{alertname="PiFanGone"} >= 900,"alert_id","/","job","instance")
+      or on(job,instance)(rpi_fan_expected==0 and on(job,instance)gjallarhorn:held{alertname="PiFanGone"} < 23*3600)and on(job,instance)gjallarhorn:held{alertname="PiFanGone"} >= 900,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiFanGone"}and on(job,instance)(rpi_fan_expected==1)
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -87,7 +81,7 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(max_over_time(rpi_supply_volts[5m]) < 4.8
-      or on(job,instance)(rpi_supply_volts < 4.8 + 0.05)and on(job,instance) gjallarhorn:held{alertname="PiSupplyLow"} >= 600,"alert_id","/","job","instance")
+      or on(job,instance)(rpi_supply_volts < 4.8+0.05)and on(job,instance)gjallarhorn:held{alertname="PiSupplyLow"} >= 600,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiSupplyLow"}and on(job,instance)(rpi_supply_volts)
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -95,7 +89,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(rpi_psu_max_current_amperes < 5 unless on(job,instance) rpi_usb_max_current_enabled==1,"alert_id","/","job","instance")
+      label_join(rpi_psu_max_current_amperes < 5 unless on(job,instance)rpi_usb_max_current_enabled==1,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="PiPsuWeak"}and on(job,instance)(rpi_psu_max_current_amperes)
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -103,18 +97,17 @@ groups:
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,cause)(rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"})==1
-      and on(job,instance)
-      time() - node_conformity_boot_timestamp_seconds < 3600,"alert_id","/","job","instance","cause")
-      or gjallarhorn:current{alertname="PiResetByPower"}and on(job,instance,cause)(rpi_reset_cause and on(job,instance) node_conformity_boot_timestamp_seconds)
+      label_join(max by(job,instance,cause)(rpi_reset_cause{cause=~"under_voltage|over_voltage|over_temperature"})==1 and on(job,instance)
+      time()-node_conformity_boot_timestamp_seconds < 3600,"alert_id","/","job","instance","cause")
+      or gjallarhorn:current{alertname="PiResetByPower"}and on(job,instance,cause)(rpi_reset_cause and on(job,instance)node_conformity_boot_timestamp_seconds)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiResetByPower
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(rpi_rtc_battery_volts > 0.5 and rpi_rtc_battery_volts < 2.4,"alert_id","/","job","instance")
-      or gjallarhorn:current{alertname="PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts > 0.5)
+      label_join(rpi_rtc_battery_volts> 0.5 and rpi_rtc_battery_volts < 2.4,"alert_id","/","job","instance")
+      or gjallarhorn:current{alertname="PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts> 0.5)
     labels:
       alert_group: gjallarhorn-pi-optional
       alertname: PiRtcCellLow
@@ -124,7 +117,7 @@ groups:
       label_join(max by(job,instance,role,source)(gjallarhorn_source_up{role="pi"})==0
       and
       max by(job,instance,role,source)(max_over_time(gjallarhorn_source_up{role="pi"}[1d]))==1
-      or on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0 and on(job,instance,source) gjallarhorn:held{alertname="PiSensorLost"} < 23*3600)and on(job,instance,role,source) gjallarhorn:held{alertname="PiSensorLost"} >= 600,"alert_id","/","job","instance","role","source")
+      or on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0 and on(job,instance,source)gjallarhorn:held{alertname="PiSensorLost"} < 23*3600)and on(job,instance,role,source)gjallarhorn:held{alertname="PiSensorLost"} >= 600,"alert_id","/","job","instance","role","source")
       or gjallarhorn:current{alertname="PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==1)
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -132,7 +125,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(job,instance,role,source)(timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) - gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"}) > 30,"alert_id","/","job","instance","role","source")
+      label_join(max by(job,instance,role,source)(timestamp(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})-gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})> 30,"alert_id","/","job","instance","role","source")
       or gjallarhorn:current{alertname="PiSamplerStale"}and on(job,instance,role,source)(gjallarhorn_source_last_success_timestamp_seconds{role="pi",source="sampler"})
     labels:
       alert_group: gjallarhorn-pi-optional
@@ -141,71 +134,48 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       gjallarhorn:current{alertname=~"PiFanGone"}and on(job,instance)(rpi_fan_expected==0)
-      or gjallarhorn:current{alertname=~"PiFanStalled"}and on(job,instance)(rpi_fan_stalled or rpi_fan_expected==0)
-      or gjallarhorn:current{alertname=~"PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts <= 0.5)
-      or gjallarhorn:current{alert_group="gjallarhorn-pi-optional"}and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_role_expected{role="pi"}==1
-      or gjallarhorn:current{alertname=~"PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0)
+      or gjallarhorn:current{alertname=~"PiFanStalled"}and on(job,instance)(rpi_fan_stalled or rpi_fan_expected==0)or gjallarhorn:current{alertname=~"PiRtcCellLow"}and on(job,instance)(rpi_rtc_battery_volts <= 0.5)or gjallarhorn:current{alert_group="gjallarhorn-pi-optional"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1 or gjallarhorn:current{alertname=~"PiSensorLost"}and on(job,instance,role,source)(gjallarhorn_source_up{role="pi"}==0)
     labels:
       alert_group: gjallarhorn-pi-optional
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-pi-optional"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-pi-optional",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-pi-optional"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-pi-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-pi-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-pi-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:alert:evaluated
@@ -213,14 +183,7 @@ groups:
     labels:
       alert_group: gjallarhorn-pi-optional
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi-optional"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-pi-optional"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-pi-optional"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-pi-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-pi-optional
   - alert: PiUnderVoltageSinceBoot

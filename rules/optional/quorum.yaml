@@ -12,32 +12,27 @@ groups:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:current
     expr: |-
-      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum-optional"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"}[1d])and gjallarhorn:alert:open)
+      0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-quorum-optional"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alert_state: open
   - record: gjallarhorn:held
-    expr: |-
-      max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-      or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})
+    expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"}unless on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:last
     expr: |-
       0*gjallarhorn:held{alert_group=~"gjallarhorn-quorum-optional"}
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}[1d])and gjallarhorn:alert:open)
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}[1d])and gjallarhorn:alert:open)
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster)(quorum_members_online{role="standby"}) > 0
-      and on(cluster)
+      label_join(max by(cluster)(quorum_members_online{role="standby"})> 0 and on(cluster)
       max by(cluster)(quorum_voters_online) < 3
-      or on(cluster)(gjallarhorn:last{alertname="VoterNotPromoted"}
-      and on(cluster) max by(cluster)(quorum_voters_online) < 3)and on(cluster) gjallarhorn:held{alertname="VoterNotPromoted"} >= 180,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="VoterNotPromoted"}and on(cluster)(quorum_voters_online and on(cluster) quorum_members_online)
+      or on(cluster)(gjallarhorn:last{alertname="VoterNotPromoted"}and on(cluster)max by(cluster)(quorum_voters_online) < 3)and on(cluster)gjallarhorn:held{alertname="VoterNotPromoted"} >= 180,"alert_id","/","cluster")
+      or gjallarhorn:current{alertname="VoterNotPromoted"}and on(cluster)(quorum_voters_online and on(cluster)quorum_members_online)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: VoterNotPromoted
@@ -45,17 +40,16 @@ groups:
   - record: gjallarhorn:check
     expr: |-
       label_join(floor(max by(cluster)(increase(quorum_leader_changes_total[15m]))) >= 4,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="LeaderFlapping"}and on(cluster)(quorum_leader_changes_total
-      and on(cluster) quorum_leader_changes_total offset 13m)
+      or gjallarhorn:current{alertname="LeaderFlapping"}and on(cluster)(quorum_leader_changes_total and on(cluster)quorum_leader_changes_total offset 13m)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: LeaderFlapping
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""})) > 1
+      label_join(count by(cluster)(count by(cluster,member)(quorum_leader_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))> 1
       or on(cluster)
-      max by(cluster)(quorum_leaders_claimed) > 1,"alert_id","/","cluster")
+      max by(cluster)(quorum_leaders_claimed)> 1,"alert_id","/","cluster")
       or gjallarhorn:current{alertname="SplitView"}and on(cluster)(quorum_leaders_claimed or quorum_leader_info)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -63,10 +57,9 @@ groups:
       severity: critical
   - record: gjallarhorn:check
     expr: |-
-      label_join(quorum_peer_up==0
-      and on(cluster,peer)
+      label_join(quorum_peer_up==0 and on(cluster,peer)
       max by(cluster,peer)(quorum_peer_up)==1
-      or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer) gjallarhorn:held{alertname="PartialPartition"} >= 120,"alert_id","/","job","instance","cluster","peer")
+      or on(job,instance,cluster,peer)(quorum_peer_up==0)and on(job,instance,cluster,peer)gjallarhorn:held{alertname="PartialPartition"} >= 120,"alert_id","/","job","instance","cluster","peer")
       or gjallarhorn:current{alertname="PartialPartition"}and on(job,instance,cluster,peer)(quorum_peer_up)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -82,30 +75,26 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster,node)(quorum_peer_member)==0
-      and on(cluster,node)
+      label_join(max by(cluster,node)(quorum_peer_member)==0 and on(cluster,node)
       max by(cluster,node)(quorum_peer_up)==1,"alert_id","/","cluster","node")
-      or gjallarhorn:current{alertname="RemovedNodeRunning"}and on(cluster) quorum_peer_member
-      and on(cluster) quorum_peer_up
+      or gjallarhorn:current{alertname="RemovedNodeRunning"}and on(cluster)quorum_peer_member and on(cluster)quorum_peer_up
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: RemovedNodeRunning
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(max by(cluster)(quorum_domain_loss_tolerable)==0
-      and on(cluster)
-      max by(cluster)(quorum_failure_domains) > 1,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="DomainNotTolerated"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster) quorum_failure_domains)
+      label_join(max by(cluster)(quorum_domain_loss_tolerable)==0 and on(cluster)
+      max by(cluster)(quorum_failure_domains)> 1,"alert_id","/","cluster")
+      or gjallarhorn:current{alertname="DomainNotTolerated"}and on(cluster)(quorum_domain_loss_tolerable and on(cluster)quorum_failure_domains)
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: DomainNotTolerated
       severity: info
   - record: gjallarhorn:check
     expr: |-
-      label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster) gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""})) > 1,"alert_id","/","cluster")
-      or gjallarhorn:current{alertname="CertMismatch"}and on(cluster)(quorum_certificate_info
-      unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance) up unless on(instance) quorum_certificate_info))
+      label_join(count by(cluster)(count by(cluster,fingerprint)(quorum_certificate_info unless on(job,instance)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault"}unless on(cluster)gjallarhorn:alert:observed{alertname="SeparateCluster",alert_state="fault",instance=""}))> 1,"alert_id","/","cluster")
+      or gjallarhorn:current{alertname="CertMismatch"}and on(cluster)(quorum_certificate_info unless on(cluster)(last_over_time(quorum_certificate_info[1d])and on(job,instance)up unless on(instance)quorum_certificate_info))
     labels:
       alert_group: gjallarhorn-quorum-optional
       alertname: CertMismatch
@@ -114,7 +103,7 @@ groups:
     expr: |-
       label_join(quorum_store_free_bytes < 256*2^20
       or
-      quorum_store_free_bytes < 5 / 100*quorum_store_size_bytes,"alert_id","/","job","instance")
+      quorum_store_free_bytes < 5/100*quorum_store_size_bytes,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="StoreDiskLow"}and on(job,instance)(quorum_store_free_bytes and quorum_store_size_bytes)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -122,7 +111,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(quorum_store_corrupt_files > 0,"alert_id","/","job","instance")
+      label_join(quorum_store_corrupt_files> 0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="StoreCorrupt"}and on(job,instance)(quorum_store_corrupt_files)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -130,7 +119,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(quorum_store_gaps > 0,"alert_id","/","job","instance")
+      label_join(quorum_store_gaps> 0,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="StoreGap"}and on(job,instance)(quorum_store_gaps)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -146,7 +135,7 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      label_join(floor(100*host_aio_requests / host_aio_requests_max) >= 90,"alert_id","/","job","instance")
+      label_join(floor(100*host_aio_requests/host_aio_requests_max) >= 90,"alert_id","/","job","instance")
       or gjallarhorn:current{alertname="AioExhausted"}and on(job,instance)(host_aio_requests and host_aio_requests_max)
     labels:
       alert_group: gjallarhorn-quorum-optional
@@ -162,71 +151,49 @@ groups:
       severity: warning
   - record: gjallarhorn:check
     expr: |-
-      gjallarhorn:current{alert_group="gjallarhorn-quorum-optional"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on() gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"}==0
-      or gjallarhorn:current{alertname=~"DomainNotTolerated"}and on(cluster)(max by(cluster)(quorum_failure_domains)==1)
-      or gjallarhorn:current{alertname=~"RoleTableDiffers"}and on(cluster) quorum_member_info unless on(cluster,node) quorum_member_info
-      or gjallarhorn:current{alertname=~"PartialPartition"}and on(job,instance) quorum_peer_up
+      gjallarhorn:current{alert_group="gjallarhorn-quorum-optional"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
+      or gjallarhorn:current{alertname=~"DomainNotTolerated"}and on(cluster)(max by(cluster)(quorum_failure_domains)==1)or gjallarhorn:current{alertname=~"RoleTableDiffers"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"PartialPartition"}and on(job,instance)quorum_peer_up
     labels:
       alert_group: gjallarhorn-quorum-optional
       alert_state: removed
   - record: gjallarhorn:fault
     expr: |-
-      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-      or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-      or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=""}[1ms]),
-      "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-      "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-      "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-      "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+      label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+      or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:observed
     expr: |-
-      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-      or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-      or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]))
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state="removed"}[1ms])
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-      "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+      label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+      or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-quorum-optional"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-quorum-optional",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:labels
     expr: |-
-      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-      or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])^0*time() - 86400
+      last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+      or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])^0*time()-86400
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:lasted
     expr: |-
-      (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
-      + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})
-      or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-      or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))
+      (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"})
+      +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-quorum-optional"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-quorum-optional",alert_state="fault"}[1ms])))
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:value
-    expr: |-
-      (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}[1d])and gjallarhorn:alert:lasted)
-      unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+    expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"}+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}[1d])and gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:state
     expr: |-
-      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-      or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-      or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} < time() - 604800) + time(),"alert_state","expired","","")
-      or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"},"alert_state","no_data","","")
+      label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+      or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-quorum-optional"},"alert_state","no_data","","")
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:last_seen
     expr: |-
-      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-      or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}
+      0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-quorum-optional"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+      or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:alert:evaluated
@@ -234,14 +201,7 @@ groups:
     labels:
       alert_group: gjallarhorn-quorum-optional
   - record: gjallarhorn:evidence
-    expr: |-
-      label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum-optional"}[1ms])))
-      *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}))^0)
-      *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-      "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-      "format",",","alert_state","seen","alertname","severity","format","interval"),
-      "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-      "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+    expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-quorum-optional"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-quorum-optional"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-quorum-optional"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
     labels:
       alert_group: gjallarhorn-quorum-optional
   - alert: VoterNotPromoted

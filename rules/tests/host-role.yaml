@@ -113,7 +113,7 @@ tests:
               summary: "odin: / has become read-only, nothing is saved there. Copy its data, then read dmesg"
               over: "odin: /, read-only alert cleared"
               action: "Copy what you need before you reboot. Then look for errors of the disk: `sudo dmesg -T | tail -50`."
-              description: Linux stops writing to a file system after an error, which is often the first sign of a failing disk or SD card.
+              description: Linux stops writing after an error. The disk or SD card may be failing.
               condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
               runbook_url: /runbooks/HostDiskReadOnly
       - {alertname: HostDiskReadOnly, eval_time: 17m, exp_alerts: []}

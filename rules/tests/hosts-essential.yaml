@@ -28,7 +28,7 @@ tests:
                 description: >-
                   Databases and logs cannot write to a full disk (/dev/mmcblk0p2). MicroK8s stops pods
                   when less than 1 GiB is free.
-                condition: '(node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * (node_filesystem_avail_bytes or host_filesystem_avail_bytes) / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 10'
+                condition: '(node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10'
                 runbook_url: "/runbooks/HostDiskFull"
       - {alertname: HostDiskFull, eval_time: 45m, exp_alerts: []}
 

@@ -15,9 +15,9 @@ pub(crate) fn expression(text: &str) -> String {
 
 /// An expression with fewer spaces between its parts. Prometheus formats it anew for its pages.
 pub(crate) fn lists(expression: &str) -> String {
-    const NONE_AFTER: [&str; 4] = [",", "*", "^", "=="];
-    const NONE_BEFORE: [&str; 4] = ["(", "*", "^", "=="];
-    const NONE_AFTER_BRACKET: [&str; 4] = ["and ", "or ", "unless ", "group_left"];
+    const NONE_AFTER: [&str; 7] = [",", "*", "/", "+", "-", "^", "=="];
+    const NONE_BEFORE: [&str; 8] = ["> ", "(", "*", "/", "+", "-", "^", "=="];
+    let expression = expression.replace("\nand ", " and ").replace("\nunless ", " unless ").replace("\n* ", " * ");
     let mut is_quoted = false;
     let mut compact = String::new();
     for (at, letter) in expression.char_indices() {
@@ -25,8 +25,9 @@ pub(crate) fn lists(expression: &str) -> String {
         if letter == ' ' && !is_quoted {
             let is_before = |words: &[&str]| words.iter().any(|word| expression[at + 1..].starts_with(word));
             let is_after = NONE_AFTER.iter().any(|word| compact.ends_with(word));
-            if is_after || is_before(&NONE_BEFORE) || (compact.ends_with([')', '}']) && is_before(&NONE_AFTER_BRACKET))
-            {
+            let follows_bracket = compact.ends_with(')') && expression[at + 1..].starts_with(char::is_alphabetic)
+                || compact.ends_with('}') && is_before(&["and ", "or ", "unless "]);
+            if is_after || is_before(&NONE_BEFORE) || follows_bracket {
                 continue;
             }
         }
@@ -35,14 +36,32 @@ pub(crate) fn lists(expression: &str) -> String {
     compact
 }
 
+/// An expression of the generator itself on two lines, because YAML indents each further one. It would fold a single line.
+pub(crate) fn two_lines(expression: &str) -> String {
+    match expression.split_once('\n') {
+        Some((first, rest)) => lists(&format!("{first}\n{}", rest.replace('\n', " "))),
+        None => lists(expression),
+    }
+}
+
 /// A template without the spaces that it does not print.
 ///
 /// The first of them becomes a line break: YAML keeps a text of several lines as it is, and would indent every 80 characters of one line.
 pub(crate) fn template(text: &str) -> String {
     let text =
         if text.contains(" -}} ") { text.replacen(" -}} ", " -}}\n", 1) } else { text.replacen(" {{- ", "\n{{- ", 1) };
-    let spaces =
-        [(" -}} {{- ", "}}{{"), (" {{- ", "{{"), (" -}} ", "}}"), ("{{ ", "{{"), (" }}", "}}"), (" := ", ":=")];
+    let spaces = [
+        (" -}} {{- ", "}}{{"),
+        (" {{- ", "{{"),
+        (" -}} ", "}}"),
+        ("{{ ", "{{"),
+        (" }}", "}}"),
+        (" := ", ":="),
+        (") | ", ")|"),
+        (" | first", "|first"),
+        (" | value", "|value"),
+        (" | label", "|label"),
+    ];
     spaces.iter().fold(text, |text, (long, short)| text.replace(long, short))
 }
 
@@ -56,7 +75,7 @@ mod tests {
             expression("max(\n  a{x=\" # \"}\n  # why\n  or b\n) > 1\nunless c"),
             "max(a{x=\" # \"} or b) > 1\nunless c"
         );
-        assert_eq!(lists("a and on (x, y) f(b, \"1, 2\")"), "a and on(x,y) f(b,\"1, 2\")");
+        assert_eq!(lists("a and on (x, y) f(b, \"1, 2\")"), "a and on(x,y)f(b,\"1, 2\")");
         assert_eq!(lists("0 * a{b=\"} or (\"} or (c == 1) and d"), "0*a{b=\"} or (\"}or(c==1)and d");
         assert_eq!(template("{{ if .A -}} a {{- else -}} b {{ end }} c"), "{{if .A -}}\na{{else}}b {{end}} c");
     }

@@ -61,7 +61,7 @@ impl Memory {
         let built_in = built_in.map(|(name, value)| (name.to_owned(), value.to_owned()));
         let mut names = Names::new(memory.terms.clone().into_iter().chain(built_in));
         for rule in memory.before.iter_mut().chain(&mut memory.after) {
-            rule.expr = compact::lists(&names.expression(&rule.expr)?);
+            rule.expr = compact::two_lines(&names.expression(&rule.expr)?);
             rule.labels.insert("alert_group".to_owned(), group.to_owned());
         }
         Ok(memory)

@@ -23,7 +23,7 @@ pub(crate) fn rule(group: &Group) -> Result<Option<Rule>> {
         }
     }
     let clause = |(clause, alerts): (&String, &Vec<&Alert>)| clause.replace(OPEN, &selector(group, alerts));
-    let expr = compact::lists(&shared.iter().map(clause).collect::<Vec<_>>().join("\nor "));
+    let expr = compact::two_lines(&shared.iter().map(clause).collect::<Vec<_>>().join("\nor "));
     let labels =
         [("alert_state".to_owned(), "removed".to_owned()), ("alert_group".to_owned(), group.name.clone())].into();
     Ok((!shared.is_empty()).then(|| Rule { record: Some(CHECK.to_owned()), expr, labels, ..Rule::default() }))

@@ -5,18 +5,19 @@ groups:
       # The host role and node_exporter have these with the same labels.
       size: (node_filesystem_size_bytes or host_filesystem_size_bytes)
       free: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
+      free_part: ${free} / ${size}
       selected: '{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}'
-      watched: (node_filesystem_avail_bytes${selected} or host_filesystem_avail_bytes${selected})
+      system_space: (node_filesystem_avail_bytes${selected} or host_filesystem_avail_bytes${selected})
       # A file system is known by its mount point, because its device may have another name after a reboot.
       mounts: label_replace(${size}, "alert_subject", "$1", "mountpoint", "(.*)")
       # Of several mount points of a device, the one that its alert has already, or else `/`, or the one that the host role has.
       one_mount: |-
         ${mounts} * 4 and on (job, instance, alert_subject) ${open}
-        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
+        or ${mounts}{mountpoint="/"} * 3
         or ${mounts} * 2 and on (device, mountpoint) host_filesystem_size_bytes
         or ${mounts}
       unmounted: |-
-        on (job, instance) ${size}
+        on (job, instance) ${mounts}
         unless on (job, instance, alert_subject) ${mounts}
         unless on (job, instance, device, alert_subject) ${size}
       # A disk is known by its serial number.
@@ -42,7 +43,7 @@ groups:
           or on (job, instance) label_join(node_uname_info or host_name_info, "alert_key", "", "instance"),
           "alert_key", "$1", "alert_key", "(.*):(19134|19141|9100)"
         )))
-    recorded: [machines]
+    recorded: [machines, mounts, free_part, system_space, serials, assessed]
     rules:
       - alert: HostDiskFull
         # Only the disk of the system: a disk with films may be full for years. Volumes of Kubernetes have VolumeFull. The value is in GiB.
@@ -53,21 +54,21 @@ groups:
         for: 5m
         expr: |-
           min by (job, instance, device) (
-            ${watched} / 2^30
-            and ${free} / ${size} < ${percent_free} / 100
+            ${system_space} / 2^30
+            and ${free_part} < ${percent_free} / 100
           ) < ${gibibytes}
         condition: |-
-          ${free} < ${gibibytes} * 2^30 and 100 * ${free} / ${size} < ${percent_free}
+          ${free} < ${gibibytes} * 2^30 and 100 * ${free_part} < ${percent_free}
         while: |-
           min by (job, instance, device) (
-            ${watched} / 2^30
-            and ${free} / ${size} < 1.1 * ${percent_free} / 100
+            ${system_space} / 2^30
+            and ${free_part} < 1.1 * ${percent_free} / 100
           ) < 1.1 * ${gibibytes}
         identity: [job, instance, device]
         subject: ${one_mount}
         healthy: |-
-          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free})
-          or ${open} and on (job, instance, device, alert_subject) ${free} and on (job, instance) ${size}
+          on (job, instance, alert_subject) (${mounts} and on (job, instance, device) ${free_part})
+          or ${open} and on (job, instance, device, alert_subject) ${free_part}
         removed: ${unmounted}
         labels:
           severity: critical
@@ -104,7 +105,7 @@ groups:
           action: >-
             Copy what you need before you reboot. Then look for errors of the disk: `sudo dmesg -T | tail -50`.
           description: >-
-            Linux stops writing to a file system after an error, which is often the first sign of a failing disk or SD card.
+            Linux stops writing after an error. The disk or SD card may be failing.
           runbook_url: /runbooks/HostDiskReadOnly
 
       - alert: DiskFailing
@@ -122,7 +123,7 @@ groups:
             topk by (job, instance, device) (1, group by (job, instance, device, serial) (
               label_replace(smartctl_device, "serial", "$1", "serial_number", "(.*)") and on (serial) smart_disk_info
             ))
-            or on (job, instance, device) group by (job, instance, device) ${assessed}
+            or on (job, instance, device) group by (job, instance, device) (${assessed})
           )
         condition: smartctl_device_smart_status == 0 or smartctl_device_critical_warning > 0
         identity: [job, instance, device]

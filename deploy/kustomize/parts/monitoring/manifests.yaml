@@ -228,37 +228,48 @@ spec:
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
-      - expr: |-
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-          *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-          or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+      - expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}unless
+          on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk
+          by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or
+          on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |-
           0*gjallarhorn:held{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
-          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
       - expr: topk by(job,instance)(1,group by(job,instance,alert_key)(label_replace(node_uname_info*on(nodename)group_left(alert_key)(label_join(host_name_info,"alert_key","","instance")and
-          on(nodename) count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or
-          on(job,instance) last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)
-          node_uname_info unless on(job,instance)(node_uname_info and on(nodename) host_name_info)or
-          on(job,instance) label_join(node_uname_info or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
+          on(nodename)count by(nodename)(host_name_info)*count by(nodename)(node_uname_info)==1)or
+          on(job,instance)last_over_time(gjallarhorn:term:machines[1h])and on(job,instance)node_uname_info
+          unless on(job,instance)(node_uname_info and on(nodename)host_name_info)or on(job,instance)label_join(node_uname_info
+          or host_name_info,"alert_key","","instance"),"alert_key","$1","alert_key","(.*):(19134|19141|9100)")))
         record: gjallarhorn:term:machines
+      - expr: label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")
+        record: gjallarhorn:term:mounts
+      - expr: (node_filesystem_avail_bytes or host_filesystem_avail_bytes)/(node_filesystem_size_bytes
+          or host_filesystem_size_bytes)
+        record: gjallarhorn:term:free_part
+      - expr: (node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or
+          host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"})
+        record: gjallarhorn:term:system_space
+      - expr: label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")
+        record: gjallarhorn:term:serials
+      - expr: (smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+        record: gjallarhorn:term:assessed
       - expr: |-
-          label_join((min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 10 / 100) < 2
-          or on(job,instance,device)(min by(job,instance,device)((node_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}or host_filesystem_avail_bytes{fstype=~"ext4|xfs|btrfs|f2fs",mountpoint=~"/|/var(/.*)?",mountpoint!~".*/kubelet/.*"}) / 2^30 and(node_filesystem_avail_bytes or host_filesystem_avail_bytes) /(node_filesystem_size_bytes or host_filesystem_size_bytes) < 1.1*10 / 100) < 1.1*2)and on(job,instance,device) gjallarhorn:held{alertname="HostDiskFull"} >= 300)
-          *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*4 and on(job,instance,alert_subject) gjallarhorn:current{alertname="HostDiskFull"}
-          or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
-          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")*2 and on(device,mountpoint) host_filesystem_size_bytes
-          or label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)"))^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(node_filesystem_avail_bytes or host_filesystem_avail_bytes))
-          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)(node_filesystem_avail_bytes or host_filesystem_avail_bytes)and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+          label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 10/100) < 2
+          or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 1.1*10/100) < 1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"} >= 300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}
+          or gjallarhorn:term:mounts{mountpoint="/"}*3
+          or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
+          or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
+          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
+          or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,device,alert_subject)gjallarhorn:term:free_part
         labels:
           alert_group: gjallarhorn-hosts
           alertname: HostDiskFull
@@ -273,32 +284,27 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning / 4) % 4 > 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)
-          *on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial) smart_disk_info))or on(job,instance,device) group by(job,instance,device)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)))
-          *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")or 0*(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))^0,"alert_id","/","job","instance","device")
-          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")and on(job,instance,device)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare))
-          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)(smartctl_device_smart_status or smartctl_device_critical_warning or smartctl_device_available_spare)
+          label_join((group by(job,instance,device)(smartctl_device_smart_status==0 or floor(smartctl_device_critical_warning/4) % 4> 0 or smartctl_device_available_spare < smartctl_device_available_spare_threshold)*on(job,instance,device)group_left(serial)(topk by(job,instance,device)(1,group by(job,instance,device,serial)(label_replace(smartctl_device,"serial","$1","serial_number","(.*)")and on(serial)smart_disk_info))or on(job,instance,device)group by(job,instance,device)(gjallarhorn:term:assessed)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:serials or 0*gjallarhorn:term:assessed)^0,"alert_id","/","job","instance","device")
+          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,alert_subject)(gjallarhorn:term:serials and on(job,instance,device)gjallarhorn:term:assessed)
+          or gjallarhorn:current{alertname="DiskFailing"}and on(job,instance,device,alert_subject)gjallarhorn:term:assessed
         labels:
           alert_group: gjallarhorn-hosts
           alertname: DiskFailing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)(node_filesystem_size_bytes or host_filesystem_size_bytes)unless on(job,instance,alert_subject) label_replace((node_filesystem_size_bytes or host_filesystem_size_bytes),"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
-          or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance) min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint) host_filesystem_size_bytes
-          or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance) smartctl_device unless on(job,instance,alert_subject) label_replace(smartctl_device{serial_number!=""},"alert_subject","$1","serial_number","(.*)")unless on(job,instance,device,alert_subject) smartctl_device unless on(job,instance) count by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
+          gjallarhorn:current{alertname=~"HostDiskFull"}and on(job,instance)gjallarhorn:term:mounts unless on(job,instance,alert_subject)gjallarhorn:term:mounts unless on(job,instance,device,alert_subject)(node_filesystem_size_bytes or host_filesystem_size_bytes)
+          or gjallarhorn:current{alertname=~"HostDiskReadOnly"}and on(job,instance)min by(job,instance)(gjallarhorn_source_up{role="host"})==1 unless on(job,instance,mountpoint)host_filesystem_size_bytes or gjallarhorn:current{alertname=~"DiskFailing"}and on(job,instance)smartctl_device unless on(job,instance,alert_subject)gjallarhorn:term:serials unless on(job,instance,device,alert_subject)smartctl_device unless on(job,instance)count by(job,instance)(smartctl_device) < max by(job,instance)(smartctl_devices)
         labels:
           alert_group: gjallarhorn-hosts
           alert_state: removed
         record: gjallarhorn:check
       - expr: max by(target)(house_probe_success{layer="web"}or label_replace(probe_success{layer="web"},"target","$1","instance","(?:https?://)?(.+)"))
         record: gjallarhorn:term:websites
-      - expr: max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))
-          / 86400 - time() / 86400
+      - expr: max by(target)(house_certificate_expiry_timestamp_seconds or label_replace(probe_ssl_earliest_cert_expiry,"target","$1","instance","(?:https?://)?(.+)"))/86400-time()/86400
         record: gjallarhorn:term:certificate_days
       - expr: |-
-          label_join((time() - house_filesystem_last_error_timestamp_seconds < 86400)
-          *on(job,instance,device)group_left(alert_subject) topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")
+          label_join((time()-house_filesystem_last_error_timestamp_seconds < 86400)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")or 0*house_filesystem_last_error_timestamp_seconds)^0,"alert_id","/","job","instance","device")
           or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,alert_subject)(label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")and on(job,instance,device)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0))
           or gjallarhorn:current{alertname="DiskErrors"}and on(job,instance,device,alert_subject)(house_filesystem_last_error_timestamp_seconds or house_filesystem_errors==0)
         labels:
@@ -315,8 +321,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1
-          unless on(ups) house_ups_status{status="CAL"}==1,"alert_id","/","ups")
+          label_join(max by(ups)(house_ups_status{status="OB"}or network_ups_tools_ups_status{flag="OB"}or nut_ups_status{status="OB"})==1 unless on(ups)house_ups_status{status="CAL"}==1,"alert_id","/","ups")
           or gjallarhorn:current{alertname="MainsLost"}and on(ups)(house_ups_status or network_ups_tools_ups_status or nut_ups_status)
         labels:
           alert_group: gjallarhorn-house
@@ -363,7 +368,7 @@ spec:
           label_join(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0
           unless
           max(house_probe_success{layer="gateway"}or probe_success{layer="gateway"})==0
-          or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on() gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
+          or on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==0)and on()gjallarhorn:held{alertname="InternetDown"} >= 300,"alert_id","/")
           or gjallarhorn:current{alertname="InternetDown"}and on()(max(house_probe_success{layer="internet"}or probe_success{layer="internet"}))
         labels:
           alert_group: gjallarhorn-house
@@ -374,7 +379,7 @@ spec:
           label_join(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0
           and
           max(house_probe_success{layer="internet"}or probe_success{layer="internet"})==1
-          or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on() gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
+          or on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"})==0)and on()gjallarhorn:held{alertname="DnsDown"} >= 180,"alert_id","/")
           or gjallarhorn:current{alertname="DnsDown"}and on()(max(house_probe_success{layer="dns"}or probe_success{layer="dns"}))
         labels:
           alert_group: gjallarhorn-house
@@ -382,10 +387,9 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn:term:websites==0
-          unless on()
+          label_join(gjallarhorn:term:websites==0 unless on()
           min(max by(layer)(house_probe_success{layer=~"internet|dns"}or probe_success{layer=~"internet|dns"}))==0
-          or on(target)(gjallarhorn:term:websites==0)and on(target) gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
+          or on(target)(gjallarhorn:term:websites==0)and on(target)gjallarhorn:held{alertname="WebsiteDown"} >= 600,"alert_id","/","target")
           or gjallarhorn:current{alertname="WebsiteDown"}and on(target)(gjallarhorn:term:websites)
         labels:
           alert_group: gjallarhorn-house
@@ -393,8 +397,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn:term:certificate_days < 7
-          unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d]) > 0 and house_certificate_expiry_timestamp_seconds > time()),"alert_id","/","target")
+          label_join(gjallarhorn:term:certificate_days < 7 unless on(target)(changes(house_certificate_expiry_timestamp_seconds[4d])> 0 and house_certificate_expiry_timestamp_seconds> time()),"alert_id","/","target")
           or gjallarhorn:current{alertname="WebsiteCertExpiring"}and on(target)(gjallarhorn:term:certificate_days)
         labels:
           alert_group: gjallarhorn-house
@@ -402,43 +405,33 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target) gjallarhorn:term:websites
-          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on() present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on() up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0
-          or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on() gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on() up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0
-          or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance) house_filesystem_errors unless on(job,instance,alert_subject) label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject) house_filesystem_errors
+          gjallarhorn:current{alertname=~"WebsiteDown|WebsiteCertExpiring"}and on()(house_probe_success or probe_success)unless on()(up{job=~".*gjallarhorn-exporter.*"}==0 or up{layer="web"}==0)unless on(target)gjallarhorn:term:websites
+          or gjallarhorn:current{alertname=~"MainsLost|UpsBatteryLow|UpsBatteryOld"}and on()(house_ups_status or network_ups_tools_ups_status or nut_ups_status or gjallarhorn_build_info and on()present_over_time(house_ups_up[1h]))unless on(ups)(house_ups_up or house_ups_status or network_ups_tools_ups_status or nut_ups_status)unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"GatewayDown|InternetDown|DnsDown"}and on()gjallarhorn_build_info unless on()(house_probe_success{layer!="web"}or up{layer=~"gateway|internet|dns"})unless on()up{job=~".*(gjallarhorn-exporter|nut|ups|blackbox).*"}==0 or gjallarhorn:current{alertname=~"EccNotReported|UpsSilent"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"DiskErrors"}and on(job,instance)house_filesystem_errors unless on(job,instance,alert_subject)label_replace(house_filesystem_info,"alert_subject","$1","mountpoint","(.*)")unless on(job,instance,device,alert_subject)house_filesystem_errors
         labels:
           alert_group: gjallarhorn-house
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0
-          unless on(cluster) max by(cluster)(quorum_margin unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"}) < 0
-          unless on(cluster) max by(cluster)(quorum_leader_confirmed unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0
-          or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster) gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0 unless on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"}) < 0 unless on(cluster)max by(cluster)(quorum_leader_confirmed unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0
+          or on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster)gjallarhorn:held{alertname="KubernetesDown"} >= 300,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="KubernetesDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="KubernetesDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="KubernetesDown"})and on(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: KubernetesDown
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")
-          and on(cluster) quorum_api_server_ready==1
-          unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
-          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node) gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
-          or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
+          label_join(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)")and on(cluster)quorum_api_server_ready==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_api_server_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="ApiServerDown"} >= 300,"alert_id","/","cluster","node")
+          or(label_replace(gjallarhorn:current{alertname="ApiServerDown"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="ApiServerDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="ApiServerDown"})and on(cluster,node)(quorum_api_server_ready)
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: ApiServerDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")
-          unless on(cluster,node) quorum_kubernetes_node_mismatch
-          unless on(cluster,node) max by(cluster,node)(quorum_api_server_ready)==0
-          unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
-          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node) gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
+          label_join(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)")unless on(cluster,node)quorum_kubernetes_node_mismatch unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_kubernetes_node_ready)==0,"instance","$1","node","(.+)"))and on(cluster,node)gjallarhorn:held{alertname="NodeNotReady"} >= 720,"alert_id","/","cluster","node")
           or gjallarhorn:current{alertname="NodeNotReady"}and on(cluster,node)(quorum_kubernetes_node_ready)
         labels:
           alert_group: gjallarhorn-microk8s
@@ -446,8 +439,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version) - min by(job,instance,cluster)(quorum_kubernetes_minor_version)) > 0,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(max by(cluster)(max by(job,instance,cluster)(quorum_kubernetes_minor_version)-min by(job,instance,cluster)(quorum_kubernetes_minor_version))> 0,"alert_id","/","cluster")
+          or gjallarhorn:current{alertname="UpgradeUnfinished"}and on(cluster)(quorum_kubernetes_minor_version and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: UpgradeUnfinished
@@ -455,19 +448,16 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(min by(cluster)(quorum_kubernetes_version_supported)==0,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance) quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          or gjallarhorn:current{alertname="VersionSkewUnsupported"}and on(cluster)(quorum_kubernetes_version_supported and on(job,instance)quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: VersionSkewUnsupported
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)
-          unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
-          unless on(cluster,node) max by(cluster,node)(quorum_api_server_ready)==0
-          unless on(node)(node_conformity_info and on(job,instance) node_conformity_ok{check="hostname_node"}==0)
-          or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node) gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          label_join(max by(cluster,node)(quorum_kubernetes_node_mismatch)unless on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)max by(cluster,node)(quorum_api_server_ready)==0 unless on(node)(node_conformity_info and on(job,instance)node_conformity_ok{check="hostname_node"}==0)
+          or on(cluster,node)(max by(cluster,node)(quorum_kubernetes_node_matches unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})==0)and on(cluster,node)gjallarhorn:held{alertname="NodeListMismatch"} >= 1800,"alert_id","/","cluster","node")
+          or gjallarhorn:current{alertname="NodeListMismatch"}and on(cluster,node)(quorum_kubernetes_node_matches==1 unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeListMismatch
@@ -475,16 +465,15 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(min by(cluster,node)(quorum_kubernetes_labels_ok)==0,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
+          or gjallarhorn:current{alertname="NodeRoleLabelWrong"}and on(cluster,node)(quorum_kubernetes_labels_ok unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})
         labels:
           alert_group: gjallarhorn-microk8s
           alertname: NodeRoleLabelWrong
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on() gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"}==0
-          or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance) gjallarhorn:fault{alertname="SeparateCluster"})
-          or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster) quorum_kubernetes_node_ready unless on(cluster,node) quorum_kubernetes_info{duty="control_plane"}
+          gjallarhorn:current{alert_group="gjallarhorn-microk8s"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
+          or gjallarhorn:current{alertname=~"NodeNotReady|NodeListMismatch|NodeRoleLabelWrong"}and on(cluster)(quorum_kubernetes_node_ready unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})unless on(cluster,node)(quorum_kubernetes_info unless on(job,instance)gjallarhorn:fault{alertname="SeparateCluster"})or gjallarhorn:current{alertname=~"ApiServerDown"}and on(cluster)quorum_kubernetes_node_ready unless on(cluster,node)quorum_kubernetes_info{duty="control_plane"}
         labels:
           alert_group: gjallarhorn-microk8s
           alert_state: removed
@@ -499,34 +488,31 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(min by(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})==0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}
-          unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check) node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
+          or gjallarhorn:current{alertname="NodeHostnameMismatch"}and on(job,instance)(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}unless on(job,instance)(last_over_time(node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}[1d])==0 unless on(job,instance,check)node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}))
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeHostnameMismatch
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(node_conformity_ok{check="cgroup_memory"}==0
-          and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")
+          label_join(node_conformity_ok{check="cgroup_memory"}==0 and on(job,instance)(node_conformity_info{node!=""}or node_conformity_ok{check="swap_off"}),"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="NodeMemoryCgroupOff"}and on(job,instance)(node_conformity_ok{check="cgroup_memory"}==1)
         labels:
           alert_group: gjallarhorn-node
           alertname: NodeMemoryCgroupOff
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-node"}and on(job,instance) node_conformity_info
-          unless on(job,instance) gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
+      - expr: gjallarhorn:current{alert_group="gjallarhorn-node"}and on(job,instance)node_conformity_info
+          unless on(job,instance)gjallarhorn_source_state{role="node",state!~"ok|absent"}==1
         labels:
           alert_group: gjallarhorn-node
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m])) > 0
+          label_join(floor(increase(rpi_throttle_events_total{condition="under_voltage"}[10m]))> 0
           or
           0*rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_active{condition="under_voltage"}==0,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}
-          and on(job,instance) rpi_throttle_events_total{condition="under_voltage"} offset 8m
+          or(label_replace(gjallarhorn:current{alertname="PiUnderVoltage"}and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiUnderVoltage"} < 300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiUnderVoltage"})and on(job,instance)(rpi_throttle_events_total{condition="under_voltage"}and on(job,instance)rpi_throttle_events_total{condition="under_voltage"} offset 8m
           or rpi_throttle_active{condition="under_voltage"}unless rpi_throttle_events_total)
         labels:
           alert_group: gjallarhorn-pi
@@ -535,9 +521,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance)(max_over_time(rpi_throttle_active{condition=~"throttled|frequency_capped"}[90s])or rpi_throttle_active{condition=~"throttled|frequency_capped"}or(max_over_time(rpi_throttle_active{condition="soft_temperature_limit"}[90s])or rpi_throttle_active{condition="soft_temperature_limit"})and on(job,instance)(rpi_board_info{soc!~"|bcm2708|bcm2709|bcm2710|bcm283."}or rpi_temperature_celsius{sensor=~"soc|soc_kernel"} >= 80))==1,"alert_id","/","job","instance")
-          or(label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on(alert_id) time() - gjallarhorn:alert:open{alertname="PiThrottled"} < 300,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}
-          and on(job,instance) rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m
-          unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance) max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
+          or(label_replace(gjallarhorn:current{alertname="PiThrottled"} >= 120 and on(alert_id)time()-gjallarhorn:alert:open{alertname="PiThrottled"} < 300,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="PiThrottled"})and on(job,instance)(rpi_throttle_active{condition=~"throttled|frequency_capped"}and on(job,instance)rpi_throttle_active{condition=~"throttled|frequency_capped"} offset 2m unless on(job,instance)(rpi_throttle_active{condition="soft_temperature_limit"}==1 unless on(job,instance)(rpi_board_info{soc!=""}and on(job,instance)max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiThrottled
@@ -545,67 +529,61 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance) group by(job,instance)(rpi_temperature_celsius)*80)
+          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)
           or on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"})
-          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"}) - 1 or on(job,instance) group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance) group by(job,instance)(rpi_temperature_celsius)*80) - 3)and on(job,instance) gjallarhorn:held{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
+          >= on(job,instance)(min by(job,instance)(rpi_temperature_limit_celsius{limit="throttle_hard"})-1 or on(job,instance)group by(job,instance)(rpi_throttle_active{condition="throttled"})*84 or on(job,instance)group by(job,instance)(rpi_temperature_celsius)*80)-3)and on(job,instance)gjallarhorn:held{alertname="PiTooHot"} >= 60,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="PiTooHot"}and on(job,instance)(max by(job,instance)(rpi_temperature_celsius{sensor=~"soc|soc_kernel"}))
         labels:
           alert_group: gjallarhorn-pi
           alertname: PiTooHot
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance) gjallarhorn_build_info
-          unless on(job,instance) gjallarhorn_role_expected{role="pi"}==1
+      - expr: gjallarhorn:current{alert_group="gjallarhorn-pi"}and on(job,instance)gjallarhorn_build_info
+          unless on(job,instance)gjallarhorn_role_expected{role="pi"}==1
         labels:
           alert_group: gjallarhorn-pi
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total) > 0,"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total
-          and on(job,instance) prometheus_tsdb_compactions_failed_total offset 15m)
+          label_join(max by(job,instance)(increase(prometheus_tsdb_compactions_failed_total[3h])and prometheus_tsdb_compactions_failed_total)> 0,"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="PrometheusNotStoring",severity="warning"}and on(job,instance)(prometheus_tsdb_compactions_failed_total and on(job,instance)prometheus_tsdb_compactions_failed_total offset 15m)
         labels:
           alert_group: gjallarhorn-prometheus
           alertname: PrometheusNotStoring
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total) > 0,"alert_id","/","job","instance","integration")
-          or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total
-          and on(job,instance,integration) alertmanager_notifications_failed_total offset 8m)
+          label_join(sum by(job,instance,integration)(increase(alertmanager_notifications_failed_total[10m])and alertmanager_notifications_failed_total)> 0,"alert_id","/","job","instance","integration")
+          or gjallarhorn:current{alertname="AlertmanagerNotSending"}and on(job,instance,integration)(alertmanager_notifications_failed_total and on(job,instance,integration)alertmanager_notifications_failed_total offset 8m)
         labels:
           alert_group: gjallarhorn-prometheus
           alertname: AlertmanagerNotSending
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alertname=~"AlertmanagerNotSending"}and on(job,instance)
-          alertmanager_notifications_failed_total unless on(job,instance,integration) alertmanager_notifications_failed_total
+      - expr: gjallarhorn:current{alertname=~"AlertmanagerNotSending"}and on(job,instance)alertmanager_notifications_failed_total
+          unless on(job,instance,integration)alertmanager_notifications_failed_total
         labels:
           alert_group: gjallarhorn-prometheus
           alert_state: removed
         record: gjallarhorn:check
       - expr: count by(cluster,fingerprint)(group by(cluster,fingerprint,instance)(quorum_certificate_info
           or last_over_time(quorum_certificate_info[1d])unless on(job,instance)(quorum_view_authority
-          or quorum_certificate_info))) > 1
+          or quorum_certificate_info)))> 1
         record: gjallarhorn:term:clusters
-      - expr: quorum_raft_last_index +(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()
-          - timestamp(quorum_raft_last_index))or 0*quorum_raft_last_index)
+      - expr: quorum_raft_last_index+(clamp_min(deriv(quorum_raft_last_index[5m]),0)*(time()-timestamp(quorum_raft_last_index))or
+          0*quorum_raft_last_index)
         record: gjallarhorn:term:index_now
-      - expr: |-
-          label_replace(quorum_raft_last_index - quorum_raft_last_index offset 1m and count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")
-          unless on(job,instance) quorum_own_member_info{role=~"spare|learner"}==1
-          unless on(cluster,node) quorum_member_info{role=~"spare|learner"}==1
+      - expr: label_replace(quorum_raft_last_index-quorum_raft_last_index offset 1m and
+          count_over_time(quorum_raft_last_index[59s])or idelta(quorum_raft_last_index[5m])and
+          quorum_raft_last_index unless count_over_time(quorum_raft_last_index[59s]),"node","$1","instance","([^:]+).*")unless
+          on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1
         record: gjallarhorn:term:growth_of_logs
       - expr: |-
-          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1
-          and on(job,instance) quorum_members
-          and on(cluster) count by(cluster)(group by(cluster,node)(quorum_own_member_info)) > 1
+          label_join(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)count by(cluster)(group by(cluster,node)(quorum_own_member_info))> 1
           or
-          count by(cluster)(gjallarhorn:term:clusters) > 1
-          or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1
-          and on(job,instance) quorum_members
-          and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster) gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
-          or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance) quorum_own_member_info
+          count by(cluster)(gjallarhorn:term:clusters)> 1
+          or on(job,instance,cluster)(sum by(job,instance,cluster)(max by(job,instance,cluster,role,node)(quorum_members or quorum_worker_info))==1 and on(job,instance)quorum_members and on(cluster)(last_over_time(quorum_own_member_info[1d])unless on(job,instance)(quorum_view_authority or quorum_members)))and on(job,instance,cluster)gjallarhorn:held{alertname="SeparateCluster"} >= 900,"alert_id","/","job","instance","cluster")
+          or gjallarhorn:current{alertname="SeparateCluster"}and on(job,instance,cluster)(quorum_members and on(job,instance)quorum_own_member_info
           or quorum_worker_info
           or group by(cluster)(quorum_certificate_info))
         labels:
@@ -614,13 +592,12 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
+          label_join(max by(cluster)(quorum_margin unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) < 0
           or on(cluster)
-          max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
+          max by(cluster)(quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
           or on(cluster)
-          min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint) topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster) quorum_leader_confirmed
-          unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
+          min by(cluster)(max by(cluster,fingerprint)(quorum_margin*on(job,instance)group_left(fingerprint)topk by(job,instance)(1,quorum_certificate_info)unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))and on(cluster,fingerprint)(gjallarhorn:term:clusters or quorum_certificate_info and on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) < 0,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="QuorumLost"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumLost"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumLost"})and on(cluster)(quorum_margin and on(cluster)quorum_leader_confirmed unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumLost
@@ -628,40 +605,34 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(max by(cluster,alarm)(quorum_alarm)==1,"alert_id","/","cluster","alarm")
-          or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
+          or(label_replace(gjallarhorn:current{alertname="EtcdAlarm"} >= 60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="EtcdAlarm"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="EtcdAlarm"})and on(cluster,alarm)(quorum_alarm)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: EtcdAlarm
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(quorum_failures_tolerable)==0
-          and on(cluster)
+          label_join(max by(cluster)(quorum_failures_tolerable)==0 and on(cluster)
           max by(cluster)(quorum_voters) >= 3,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable > 0)
+          or(label_replace(gjallarhorn:current{alertname="QuorumNoTolerance"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="QuorumNoTolerance"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="QuorumNoTolerance"})and on(cluster)(quorum_failures_tolerable> 0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: QuorumNoTolerance
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(quorum_ha)==0
-          and on(cluster) max by(cluster)(quorum_voters) < 3
-          and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members))) >= 2 or quorum_worker_info)
-          or on(cluster)(max by(cluster)(quorum_ha)==0
-          and on(cluster) max by(cluster)(quorum_voters) < 3
-          and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node) quorum_own_member_info))and on(cluster) gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
-          or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster) quorum_voters and on(cluster) quorum_members)
+          label_join(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters) < 3 and on(cluster)(max by(cluster)(sum by(cluster,instance)(max by(cluster,instance,role)(quorum_members))) >= 2 or quorum_worker_info)
+          or on(cluster)(max by(cluster)(quorum_ha)==0 and on(cluster)max by(cluster)(quorum_voters) < 3 and on(cluster)(last_over_time(quorum_worker_info[1d])unless on(cluster,node)quorum_own_member_info))and on(cluster)gjallarhorn:held{alertname="HaNotEnabled"} >= 900,"alert_id","/","cluster")
+          or gjallarhorn:current{alertname="HaNotEnabled"}and on(cluster)(quorum_ha and on(cluster)quorum_voters and on(cluster)quorum_members)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaNotEnabled
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(quorum_ha_reported)==1
-          and on(cluster)
+          label_join(max by(cluster)(quorum_ha_reported)==1 and on(cluster)
           max by(cluster)(quorum_ha)==0,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster) quorum_ha)
+          or(label_replace(gjallarhorn:current{alertname="HaStatusLies"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="HaStatusLies"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="HaStatusLies"})and on(cluster)(quorum_ha_reported and on(cluster)quorum_ha)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: HaStatusLies
@@ -671,71 +642,59 @@ spec:
           label_join(max by(cluster)(quorum_voters_online)
           < on(cluster)
           max by(cluster)(quorum_voters),"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster) quorum_voters)
+          or(label_replace(gjallarhorn:current{alertname="VoterDown"} >= 600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterDown"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterDown"})and on(cluster)(quorum_voters_online and on(cluster)quorum_voters)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterDown
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")
-          and on(cluster,node) quorum_member_info{role!="voter"}==1
-          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")
-          and on(cluster,node) quorum_member_info)and on(cluster,node) gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
-          or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node) quorum_member_info)
+          label_join(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info{role!="voter"}==1
+          or on(cluster,node)(label_replace(max by(cluster,node)(quorum_peer_up)==0,"instance","$1","node","(.+)")and on(cluster,node)quorum_member_info)and on(cluster,node)gjallarhorn:held{alertname="GhostMember"} >= 720,"alert_id","/","cluster","node")
+          or gjallarhorn:current{alertname="GhostMember"}and on(cluster,node)(quorum_peer_up and on(cluster,node)quorum_member_info)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: GhostMember
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds) - time()) / 86400) < 30,"alert_id","/","cluster","file")
-          or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds
-          unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time() + 30*86400 and on(job,instance) up unless on(instance) quorum_certificate_not_after_timestamp_seconds))
+          label_join(floor((min by(cluster,file)(quorum_certificate_not_after_timestamp_seconds)-time())/86400) < 30,"alert_id","/","cluster","file")
+          or gjallarhorn:current{alertname="CertExpiring"}and on(cluster,file)(quorum_certificate_not_after_timestamp_seconds unless on(cluster,file)(last_over_time(quorum_certificate_not_after_timestamp_seconds[1d]) < time()+30*86400 and on(job,instance)up unless on(instance)quorum_certificate_not_after_timestamp_seconds))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: CertExpiring
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace((quorum_store_writable==0) - 1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) - on(cluster) group_right()(gjallarhorn:term:index_now unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) > 1024 unless on(cluster) gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")
-          unless on(job,instance) quorum_own_member_info{role=~"spare|learner"}==1
-          unless on(cluster,node) quorum_member_info{role=~"spare|learner"}==1
-          unless on(cluster,node) max by(cluster,node)(quorum_peer_up)==0
-          or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node) max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster) gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
-          or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id) time() - gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance) quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})
-          unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d]))) > 1))
+          label_join(label_replace((quorum_store_writable==0)-1 or floor(max by(cluster)(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})-on(cluster)group_right()(gjallarhorn:term:index_now unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))> 1024 unless on(cluster)gjallarhorn:check{alertname="SeparateCluster",alert_state="",instance=""},"node","$1","instance","([^:]+).*")unless on(job,instance)quorum_own_member_info{role=~"spare|learner"}==1 unless on(cluster,node)quorum_member_info{role=~"spare|learner"}==1 unless on(cluster,node)max by(cluster,node)(quorum_peer_up)==0
+          or on(job,instance,cluster)(gjallarhorn:last{alertname="VoterLagging"}and on(cluster,node)max by(cluster,node)(quorum_peer_up)==0)and on(job,instance,cluster)gjallarhorn:held{alertname="VoterLagging"} >= 300,"alert_id","/","job","instance","cluster")
+          or(label_replace(gjallarhorn:current{alertname="VoterLagging"} >= 300 and on(alert_id)time()-gjallarhorn:alert:open{alertname="VoterLagging"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="VoterLagging"})and on(job,instance,cluster)((quorum_store_writable and on(job,instance)quorum_raft_last_index or quorum_raft_last_index{backend="etcd"})unless on(cluster)(count by(cluster)(group by(cluster,instance)(quorum_raft_last_index))==1 and count by(cluster)(group by(cluster,instance)(last_over_time(quorum_raft_last_index[1d])))> 1))
         labels:
           alert_group: gjallarhorn-quorum
           alertname: VoterLagging
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0
-          and on(cluster)
-          max by(cluster)(quorum_leader_confirmed)==1
-          unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster) quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster) max by(cluster)(quorum_margin unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster) quorum_api_server_fault{reason="no_datastore"})
-          or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster) gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
-          or(label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id) time() - gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}))) > 0)
+          label_join(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0 and on(cluster)
+          max by(cluster)(quorum_leader_confirmed)==1 unless on(cluster)(max by(cluster)(quorum_api_server_ready unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})==0 and on(cluster)quorum_api_server_fault{reason=~"down|certificate_expired"}and on(cluster)max by(cluster)(quorum_margin unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""}) >= 0 unless on(cluster)quorum_api_server_fault{reason="no_datastore"})
+          or on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))==0)and on(cluster)gjallarhorn:held{alertname="StoreFrozen"} >= 60,"alert_id","/","cluster")
+          or(label_replace(gjallarhorn:current{alertname="StoreFrozen"} >= 60 and on(alert_id)time()-gjallarhorn:alert:open{alertname="StoreFrozen"} < 30,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="StoreFrozen"})and on(cluster)(max by(cluster)(gjallarhorn:term:growth_of_logs unless on(job,instance)(gjallarhorn:check{alertname="SeparateCluster",alert_state=""}and on(cluster)(last_over_time(quorum_members[1d])unless on(job,instance)gjallarhorn:check{alertname="SeparateCluster",alert_state=""})))> 0)
         labels:
           alert_group: gjallarhorn-quorum
           alertname: StoreFrozen
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on() gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster) quorum_view_authority unless on() up{job=~".*gjallarhorn-exporter.*"}==0
-          or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters) < 3)
-          or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster) quorum_member_info unless on(cluster,node) quorum_member_info
-          or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster) gjallarhorn:current{alertname=~"SeparateCluster"})
+          gjallarhorn:current{alert_group="gjallarhorn-quorum"}and on()(quorum_view_authority or gjallarhorn_role_expected{role="quorum"}==0 unless on()gjallarhorn_role_expected{role="quorum"}==1)unless on(cluster)quorum_view_authority unless on()up{job=~".*gjallarhorn-exporter.*"}==0
+          or gjallarhorn:current{alertname=~"QuorumNoTolerance"}and on(cluster)(max by(cluster)(quorum_voters) < 3)or gjallarhorn:current{alertname=~"GhostMember"}and on(cluster)quorum_member_info unless on(cluster,node)quorum_member_info or gjallarhorn:current{alertname=~"SeparateCluster"}and on(job,instance)(quorum_members unless on(job,instance,cluster)gjallarhorn:current{alertname=~"SeparateCluster"})
         labels:
           alert_group: gjallarhorn-quorum
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0
-          and on(job,instance)
-          (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(job,instance)(last_over_time(quorum_voters[1d])unless on(cluster) quorum_voters))
-          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 and on(job,instance)
+          (last_over_time(gjallarhorn_role_expected{role="zfs"}[1d])==1 or on(job,instance)(last_over_time(quorum_voters[1d])unless on(cluster)quorum_voters))
+          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0)and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="critical"} >= 600,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="ExporterDown",severity="critical"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"})
         labels:
           alert_group: gjallarhorn-watching
@@ -743,15 +702,12 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(up{job=~".*gjallarhorn-exporter.*"}==0
-          unless on(job,instance)
-          gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}
-          unless on(instance)
-          label_replace(max by(node)(quorum_peer_up)==0 and on(node) quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
+          label_join(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)
+          gjallarhorn:check{alertname="ExporterDown",severity="critical",alert_state=""}unless on(instance)
+          label_replace(max by(node)(quorum_peer_up)==0 and on(node)quorum_member_info{role="voter"}==1,"instance","$1","node","(.+)")
           or
           absent(up{job=~".*gjallarhorn-exporter.*"})
-          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0
-          unless on(job,instance) ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance) gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
+          or on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}==0 unless on(job,instance)ALERTS{alertname="ExporterDown",severity="critical"})and on(job,instance)gjallarhorn:held{alertname="ExporterDown",severity="warning"} >= 600,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="ExporterDown",severity="warning"}and on(job,instance)(up{job=~".*gjallarhorn-exporter.*"}or group(up{job=~".*gjallarhorn-exporter.*"}))
         labels:
           alert_group: gjallarhorn-watching
@@ -759,8 +715,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn_role_expected{role="zfs"}==1
-          and on(job,instance,role)
+          label_join(gjallarhorn_role_expected{role="zfs"}==1 and on(job,instance,role)
           gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
           or gjallarhorn:current{alertname="RoleMissing",severity="critical"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
@@ -769,8 +724,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn_role_expected{role!="zfs"}==1
-          and on(job,instance,role)
+          label_join(gjallarhorn_role_expected{role!="zfs"}==1 and on(job,instance,role)
           gjallarhorn_role_active==0,"alert_id","/","job","instance","role")
           or gjallarhorn:current{alertname="RoleMissing",severity="warning"}and on(job,instance,role)(gjallarhorn_role_active==1)
         labels:
@@ -779,32 +733,26 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}) > 60
-          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"} > 0)and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds
-          and on(job,instance,role,source,item) gjallarhorn_source_up)
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"})> 60
+          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role="zfs"}> 0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="critical"} >= 60,"alert_id","/","job","instance","role","source")
+          or gjallarhorn:current{alertname="SourceBlocked",severity="critical"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}) > 60
-          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"} > 0)and on(job,instance,role,source) gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds
-          and on(job,instance,role,source,item) gjallarhorn_source_up)
+          label_join(max by(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"})> 60
+          or on(job,instance,role,source)(gjallarhorn_source_blocked_seconds{role!="zfs"}> 0)and on(job,instance,role,source)gjallarhorn:held{alertname="SourceBlocked",severity="warning"} >= 60,"alert_id","/","job","instance","role","source")
+          or gjallarhorn:current{alertname="SourceBlocked",severity="warning"}and on(job,instance,role,source)(gjallarhorn_source_blocked_seconds and on(job,instance,role,source,item)gjallarhorn_source_up)
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceBlocked
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,role,source)((time() - gjallarhorn_source_last_success_timestamp_seconds > 300 + 3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance) gjallarhorn_source_up{role="pi",source="gencmd"}==1)))
-          and on(job,instance,role) gjallarhorn_role_expected{role!="backup"}==1
-          unless on(job,instance,role,source) gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")
-          or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time() - gjallarhorn_source_last_success_timestamp_seconds <= 300)
-          and on(job,instance,role) gjallarhorn_role_expected==1
-          unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
+          label_join(max by(job,instance,role,source)((time()-gjallarhorn_source_last_success_timestamp_seconds> 300+3*(gjallarhorn_source_interval_seconds or 0*gjallarhorn_source_last_success_timestamp_seconds))or(gjallarhorn_source_up==0 unless gjallarhorn_source_last_success_timestamp_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1 unless on(job,instance,role,source,item)(gjallarhorn_source_state{role="pi",source="tag",state="denied"}==1 and on(job,instance)gjallarhorn_source_up{role="pi",source="gencmd"}==1)))and on(job,instance,role)gjallarhorn_role_expected{role!="backup"}==1 unless on(job,instance,role,source)gjallarhorn_source_up{role="smart",source="disks"},"alert_id","/","job","instance","role","source")
+          or gjallarhorn:current{alertname="SourceStale"}and on(job,instance,role,source)((gjallarhorn_source_up==1 or time()-gjallarhorn_source_last_success_timestamp_seconds <= 300)and on(job,instance,role)gjallarhorn_role_expected==1 unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless gjallarhorn_source_up))
         labels:
           alert_group: gjallarhorn-watching
           alertname: SourceStale
@@ -819,7 +767,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn_series_dropped > 0,"alert_id","/","job","instance","role")
+          label_join(gjallarhorn_series_dropped> 0,"alert_id","/","job","instance","role")
           or gjallarhorn:current{alertname="SeriesLeftOut"}and on(job,instance,role)(gjallarhorn_series_dropped)
         labels:
           alert_group: gjallarhorn-watching
@@ -827,9 +775,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total) > 0,"alert_id","/","job","instance","rule_group")
-          or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total
-          and on(job,instance,rule_group) prometheus_rule_evaluation_failures_total offset 8m)
+          label_join(sum by(job,instance,rule_group)(increase(prometheus_rule_evaluation_failures_total{rule_group=~".*gjallarhorn-.*"}[10m])and prometheus_rule_evaluation_failures_total)> 0,"alert_id","/","job","instance","rule_group")
+          or gjallarhorn:current{alertname="RulesFailing"}and on(job,instance,rule_group)(prometheus_rule_evaluation_failures_total and on(job,instance,rule_group)prometheus_rule_evaluation_failures_total offset 8m)
         labels:
           alert_group: gjallarhorn-watching
           alertname: RulesFailing
@@ -844,11 +791,8 @@ spec:
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"ExporterDown"}and on() up
-          or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item) gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)
-          or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance) gjallarhorn_role_expected unless on(job,instance,role) gjallarhorn_role_expected==1
-          or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance) prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group) prometheus_rule_evaluation_failures_total
+          gjallarhorn:current{alertname=~"ExporterDown"}and on()up
+          or gjallarhorn:current{alertname=~"SeriesLeftOut"}and on(job,instance)gjallarhorn_build_info or gjallarhorn:current{alertname=~"SourceBlocked|SourceStale|SourceLost"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,role,source)(gjallarhorn_source_blocked_seconds unless on(job,instance,role,source,item)gjallarhorn_source_state{role!="zfs",state=~"absent|unsupported"}==1)or gjallarhorn:current{alertname=~"RoleMissing"}and on(job,instance)gjallarhorn_role_expected unless on(job,instance,role)gjallarhorn_role_expected==1 or gjallarhorn:current{alertname=~"RulesFailing"}and on(job,instance)prometheus_rule_evaluation_failures_total unless on(job,instance,rule_group)prometheus_rule_evaluation_failures_total
         labels:
           alert_group: gjallarhorn-watching
           alert_state: removed
@@ -870,7 +814,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds) > 120,"alert_id","/","job","instance","target")
+          label_join(max by(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)> 120,"alert_id","/","job","instance","target")
           or gjallarhorn:current{alertname="RouterOldestUndelivered"}and on(job,instance,target)(gjallarhorn_router_oldest_undelivered_seconds)
         labels:
           alert_group: gjallarhorn-router
@@ -894,88 +838,67 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total > min_over_time(gjallarhorn_router_dead_letters_total[1h]))
-          or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}
-          and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h]) > 0 and gjallarhorn_router_dead_letters_total))and on(job,instance) gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
-          or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total
-          and on(job,instance) gjallarhorn_router_dead_letters_total offset 15m)
+          label_join(max by(job,instance)(gjallarhorn_router_dead_letters_total> min_over_time(gjallarhorn_router_dead_letters_total[1h]))
+          or on(job,instance)(gjallarhorn:last{alertname="RouterDeadLetters"}and on(job,instance)(increase(gjallarhorn_router_dead_letters_total[1h])> 0 and gjallarhorn_router_dead_letters_total))and on(job,instance)gjallarhorn:held{alertname="RouterDeadLetters"},"alert_id","/","job","instance")
+          or gjallarhorn:current{alertname="RouterDeadLetters"}and on(job,instance)(gjallarhorn_router_dead_letters_total and on(job,instance)gjallarhorn_router_dead_letters_total offset 15m)
         labels:
           alert_group: gjallarhorn-router
           alertname: RouterDeadLetters
           severity: warning
         record: gjallarhorn:check
       - expr: gjallarhorn:current{alertname=~"RouterOldestUndelivered|RouterTargetDown"}and
-          on(job,instance) gjallarhorn_router_journal_up unless on(job,instance,target)
-          gjallarhorn_router_target_up
+          on(job,instance)gjallarhorn_router_journal_up unless on(job,instance,target)gjallarhorn_router_target_up
         labels:
           alert_group: gjallarhorn-router
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-          or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-          or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),
-          "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-          "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-          "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-          "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+          or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-          or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-          or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-          "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+          or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |-
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time() - 86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+          or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
-          or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-          or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
-      - expr: |-
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and gjallarhorn:alert:lasted)
-          unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+      - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+on(alertname,severity,alert_id)group_left()max
+          by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or
+          last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1d])and
+          gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-          or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-          or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} < time() - 604800) + time(),"alert_state","expired","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-          or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
         labels:
           alert_group: gjallarhorn-watching
         record: gjallarhorn:alert:evaluated
-      - expr: |-
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))
-          *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)
-          *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-          "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-          "format",",","alert_state","seen","alertname","severity","format","interval"),
-          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-          "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+      - expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group
+          by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk
+          by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or
+          on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(hosts|house|microk8s|node|pi|prometheus|quorum|watching|router)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-watching"}[3h]))),"interval","\ninterval
+          $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1
+          %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno
+          data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: HostDiskFull
@@ -983,8 +906,7 @@ spec:
           action: 'Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe
             to shorten: `sudo journalctl --vacuum-size=200M`.'
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
-            2^30 and 100 * (node_filesystem_avail_bytes or host_filesystem_avail_bytes)
-            / (node_filesystem_size_bytes or host_filesystem_size_bytes) < 10
+            2^30 and 100 * gjallarhorn:term:free_part < 10
           description: |-
             {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
             Databases and logs cannot write to a full disk ({{$labels.device}}). MicroK8s stops pods when less than 1 GiB is free.
@@ -1007,8 +929,7 @@ spec:
             `sudo dmesg -T | tail -50`.'
           condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly)
             == 1
-          description: Linux stops writing to a file system after an error, which is often
-            the first sign of a failing disk or SD card.
+          description: Linux stops writing after an error. The disk or SD card may be failing.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskReadOnly",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -1283,7 +1204,7 @@ spec:
           over: '{{$labels.cluster}}: Kubernetes down alert cleared'
           runbook_url: /runbooks/KubernetesDown
           summary: |-
-            {{$faults:=query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster) | sortByLabel "node" -}}
+            {{$faults:=query (printf `group by (node, reason) (quorum_api_server_fault{cluster=%q})` $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: Kubernetes is down{{if query (printf `quorum_api_server_fault{cluster=%q,reason="certificate_expired"}` $labels.cluster)}}, server.crt has expired. Renew it on each node{{else}}{{if query (printf `quorum_api_server_fault{cluster=%q,reason="no_datastore"}` $labels.cluster)}}, it cannot use its datastore{{else if query (printf `quorum_margin{cluster=%q} >= 0` $labels.cluster)}}, its datastore has a quorum{{end}}. Read the log of kubelite{{with $faults}} on {{(first .).Labels.node}}{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="KubernetesDown"} and gjallarhorn:alert:lasted
           >= 300
@@ -1305,7 +1226,7 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, API server alert cleared'
           runbook_url: /runbooks/ApiServerDown
           summary: |-
-            {{$labels.cluster}}: Kubernetes {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run
+            {{$labels.cluster}}: Kubernetes {{with query (printf `group by (reason) (quorum_api_server_fault{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{with first .}}{{with .Labels.reason}}{{if eq . "down"}}does not run
             {{- else if eq . "timeout"}}does not respond{{else if eq . "no_datastore"}}cannot use its datastore{{else}}is not ready{{end}}{{end}}{{end}}{{else}}is not ready{{end}} on {{$labels.node}}{{if query (printf `quorum_api_server_fault{cluster=%q,node=%q,reason="certificate_expired"}` $labels.cluster $labels.node)}}, server.crt has expired. Renew it{{else}}. Read the log of kubelite there, upgrade no other node{{end}}
         expr: gjallarhorn:alert:value{alertname="ApiServerDown"} and gjallarhorn:alert:lasted
           >= 300
@@ -1349,7 +1270,7 @@ spec:
           runbook_url: /runbooks/UpgradeUnfinished
           summary: |-
             {{$labels.cluster}}: upgrade is unfinished
-            {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster) | sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
+            {{- with query (printf `max by (node) (quorum_kubernetes_minor_version{cluster=%q} < on (job, instance) group_left () max by (job, instance) (quorum_kubernetes_minor_version))` $labels.cluster)|sortByLabel "node"}}, {{(first .).Labels.node}} still has 1.{{(first .).Value}}{{if gt (len .) 1}} ({{len .}} nodes are behind){{end}}{{end}}. Finish it
         expr: gjallarhorn:alert:value{alertname="UpgradeUnfinished"} and gjallarhorn:alert:lasted
           >= 86400
         labels:
@@ -1369,7 +1290,7 @@ spec:
           over: '{{$labels.cluster}}: version skew alert cleared'
           runbook_url: /runbooks/VersionSkewUnsupported
           summary: |-
-            {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster) | sortByLabel "node" -}}
+            {{$labels.cluster}}: Kubernetes does not support {{with query (printf `max by (node) (quorum_kubernetes_minor_version and quorum_kubernetes_version_supported{cluster=%q} == 0)` $labels.cluster)|sortByLabel "node" -}}
             1.{{(first .).Value}} on {{(first .).Labels.node}} beside the other nodes{{else}}these versions together{{end}}. Upgrade the oldest
         expr: gjallarhorn:alert:value{alertname="VersionSkewUnsupported"} and gjallarhorn:alert:lasted
           >= 3600
@@ -1392,7 +1313,7 @@ spec:
           over: '{{$labels.cluster}}: {{$labels.node}}, node list alert cleared'
           runbook_url: /runbooks/NodeListMismatch
           summary: |-
-            {{$why:=""}}{{range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
+            {{$why:=""}}{{range query (printf `group by (reason) (quorum_kubernetes_node_mismatch{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "reason"}}{{$why = .Labels.reason}}{{end -}}
             {{$labels.cluster}}: {{if eq $why "no_node"}}member {{$labels.node}} is no Node of Kubernetes, it runs no pods. Read the log of kubelite there{{else if eq $why "left_over"}}Node {{$labels.node}} is left over, its address has another name now. Delete it{{else if eq $why "no_member"}}{{$labels.node}} is labelled as control plane, but is no member of dqlite. See the runbook{{else}}Kubernetes and dqlite disagree about {{$labels.node}}. See the runbook{{end}}
         expr: gjallarhorn:alert:value{alertname="NodeListMismatch"} and gjallarhorn:alert:lasted
           >= 1800
@@ -1403,7 +1324,7 @@ spec:
       - alert: NodeRoleLabelWrong
         annotations:
           action: |-
-            {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node) | sortByLabel "label" -}}
+            {{with query (printf `group by (object, label) (quorum_kubernetes_wrong_label{cluster=%q,node=%q})` $labels.cluster $labels.node)|sortByLabel "label" -}}
             Remove it: `microk8s kubectl label node {{(first .).Labels.object}}{{range .}} {{.Labels.label}}-{{end}}`.{{else}}See which label it is: `curl localhost:19137/explain/quorum`.{{end}}
           condition: min by (cluster, node) (quorum_kubernetes_labels_ok) == 0
           description: A label does not change what a node does. Whoever trusts it misjudges
@@ -1437,8 +1358,8 @@ spec:
           over: '{{stripPort $labels.instance}}: swap alert cleared'
           runbook_url: /runbooks/NodeSwapOn
           summary: |-
-            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance) | sortByLabel "device" -}}
-            {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance) | sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
+            {{$known:=query (printf `node_conformity_swap_device_info{instance=%q} == 1` $labels.instance)|sortByLabel "device" -}}
+            {{$on:=query (printf `node_conformity_swap_size_bytes{instance=%q}` $labels.instance)|sortByLabel "device"}}{{stripPort $labels.instance}}: swap is on{{if query (printf `max_over_time(node_conformity_ok{instance=%q,check="swap_off"}[7d]) == 1` $labels.instance)}} again{{end}} ({{with $on}}{{reReplaceAll "^/dev/" "" (first .).Labels.device}}{{if gt (len .) 1}} and {{len (slice . 1)}} more{{end}}, {{end}}{{if and $known (ne (first $known).Labels.by "unknown")}}brought back by {{reReplaceAll "_" "-" (first $known).Labels.by}}{{else}}cause unknown{{end}})
         expr: gjallarhorn:alert:value{alertname="NodeSwapOn"} and gjallarhorn:alert:lasted
           >= 60
         labels:
@@ -1637,7 +1558,7 @@ spec:
       - alert: QuorumLost
         annotations:
           action: |-
-            {{with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
+            {{with query (printf `group by (node) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
             A start does not repair {{(first .).Labels.node}}: run `curl localhost:19137/explain/quorum` there.{{else}}Start the nodes that are down, one by one.{{end}} Do not {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}remove members, reset the cluster or delete etcd's data.{{else}}run `microk8s leave`, `remove-node` or `reset`.{{end}}
           condition: max(quorum_margin) < 0 or max(quorum_leader_confirmed) == 0
           description: Too few voters agree, or none of them is leader. Running pods keep
@@ -1648,8 +1569,8 @@ spec:
           over: '{{$labels.cluster}}: lost quorum alert cleared'
           runbook_url: /runbooks/QuorumLost
           summary: |-
-            {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
-            {{$causes:=query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster) | sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
+            {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
+            {{$causes:=query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q})` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}:{{if lt $value 0.0}} no quorum{{else}} no leader{{end}}, nothing can be changed{{range query (printf `max(quorum_voters_effective{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} ({{.Value}} of{{range query (printf `max(quorum_voters{cluster=%q} unless on (job, instance) (quorum_margin >= 0 and on (job, instance) quorum_leader_confirmed == 1))` $labels.cluster)}} {{.Value}} voters{{end}}){{end}}{{with $behind}}. Restart MicroK8s on {{(first .).Labels.node}}{{else}}{{with $causes}}{{with first .}}. {{.Labels.node}} {{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="QuorumLost"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -1670,7 +1591,7 @@ spec:
           over: '{{$labels.cluster}}: etcd {{$labels.alarm}} alert cleared'
           runbook_url: /runbooks/EtcdAlarm
           summary: |-
-            {{$nodes:=query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster) | sortByLabel "node" -}}
+            {{$nodes:=query (printf `group by (node) (quorum_member_alarm{cluster=%q,alarm="CORRUPT"})` $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: etcd accepts no writes, {{if eq $labels.alarm "NOSPACE"}}its database is full. Compact and defragment it{{else}}the data of {{with $nodes}}{{(first .).Labels.node}}{{else}}a member{{end}} is corrupt. Replace that member{{end}}
         expr: gjallarhorn:alert:value{alertname="EtcdAlarm"} and gjallarhorn:alert:lasted
           >= 60
@@ -1681,7 +1602,7 @@ spec:
       - alert: QuorumNoTolerance
         annotations:
           action: |-
-            {{with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster) | sortByLabel "node" -}}
+            {{with query (printf `group by (node, cause) (quorum_member_down_cause{cluster=%q,cause!="stopped"})` $labels.cluster)|sortByLabel "node" -}}
             A start does not repair {{(first .).Labels.node}}: {{if eq (first .).Labels.cause "files_damaged"}}let it leave and join again, as the runbook says{{else}}run `curl localhost:19137/explain/quorum` there{{end}}.{{else}}Bring back the node that is named: {{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}start its etcd, or read its log{{else}}`microk8s start` there{{end}}.{{end}} Before you restart any other node, run `curl --fail-with-body -G localhost:19137/v1/safe-to-stop -d node=NODE`.
           condition: max by (cluster) (quorum_failures_tolerable) == 0 and on (cluster)
             max by (cluster) (quorum_voters) >= 3
@@ -1694,12 +1615,12 @@ spec:
           nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
             (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
-            $labels.cluster) | sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+            $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
           over: '{{$labels.cluster}}: lost HA alert cleared'
           runbook_url: /runbooks/QuorumNoTolerance
           summary: |-
-            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
-            {{$full:=query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster) | sortByLabel "instance"}}{{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
+            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
+            {{$full:=query (printf `max by (instance) (quorum_store_writable{cluster=%q}) == 0` $labels.cluster)|sortByLabel "instance"}}{{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node"}}{{$labels.cluster}}: one more failure stops the cluster{{if $down}} ({{(first $down).Labels.node}} {{with query (printf `quorum_member_down_cause{cluster=%q,node=%q}` $labels.cluster (first $down).Labels.node)}}{{with first .}}{{with .Labels.cause}}{{if eq . "address_changed"}}has a new IP address{{else if eq . "log_gap"}}has a gap in its log{{else if eq . "files_damaged"}}has damaged files{{else if eq . "disk_full"}}has a full disk{{else if eq . "certificate_expired"}}has an expired cluster.crt{{else if eq . "low_memory"}}has too little memory{{else if eq . "stopped"}}was stopped{{else}}is down{{end}}{{end}}{{end}}{{else}}is down{{end}}){{else if $full}} ({{stripPort (first $full).Labels.instance}} cannot write){{end}}. {{if and $behind (not $down)}}Restart MicroK8s on {{(first $behind).Labels.node}}, no other node{{else}}Do not restart any node{{end}}
         expr: gjallarhorn:alert:value{alertname="QuorumNoTolerance"} and gjallarhorn:alert:lasted
           >= 600
         labels:
@@ -1721,8 +1642,8 @@ spec:
           over: '{{$labels.cluster}}: HA off alert cleared'
           runbook_url: /runbooks/HaNotEnabled
           summary: |-
-            {{$why:=query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster) | sortByLabel "reason" -}}
-            {{$members:=query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster) | first | value}} of {{$nodes | first | value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
+            {{$why:=query (printf `count by (reason) (quorum_ha_reason{cluster=%q,reason!="ok"} == 1)` $labels.cluster)|sortByLabel "reason" -}}
+            {{$members:=query (printf `max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q})))` $labels.cluster)}}{{$nodes:=query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info)) + (max(sum by (instance) (max by (instance, role) (quorum_members{cluster=%q}))) < 3)` $labels.cluster $labels.cluster)}}{{$labels.cluster}}: HA is off{{if and $nodes (not (query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)))}}: {{query (printf `count(group by (node) (last_over_time(quorum_worker_info{cluster=%q}[1d]) unless on (cluster, node) quorum_member_info))` $labels.cluster)|first|value}} of {{$nodes|first|value}} nodes joined as workers. It needs 3 that join without --worker{{else}}, one failure stops the cluster.{{with $why}}{{with (first .).Labels.reason}}{{if eq . "too_few_members"}}{{with $members}} It has {{(first .).Value}} nodes{{end}}, add a third{{else if eq . "voters_not_promoted"}}{{with $members}} {{(first .).Value}} nodes{{end}}, fewer than 3 voters. See the runbook{{else if eq . "addon_disabled"}} Enable the ha-cluster addon{{else if eq . "low_memory_guard"}} A node has too little memory for dqlite{{else}} Reason: {{reReplaceAll "_" " " .}}{{end}}{{end}}{{else}} Run curl localhost:19137/explain/quorum{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="HaNotEnabled"} and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -1743,11 +1664,11 @@ spec:
           nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
             (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
-            $labels.cluster) | sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+            $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
           over: '{{$labels.cluster}}: wrong HA status alert cleared'
           runbook_url: /runbooks/HaStatusLies
           summary: |-
-            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
+            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: status says HA, but{{with $down}}{{with (first .).Labels.node}} {{.}} has been down{{range query (printf `max(max_over_time(timestamp(quorum_peer_up{cluster=%q,node=%q} == 1)[1d:1m]))` $labels.cluster .)}} since {{(.Value | toTime).Format "15:04"}} UTC{{end}}{{end}}{{else}} one more failure stops the cluster{{end}}
         expr: gjallarhorn:alert:value{alertname="HaStatusLies"} and gjallarhorn:alert:lasted
           >= 600
@@ -1771,11 +1692,11 @@ spec:
           nodes: '{{range $i, $voter:=query (printf `max by (node) (quorum_peer_up{cluster=%q})
             == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1 or max by
             (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster $labels.cluster
-            $labels.cluster) | sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
+            $labels.cluster)|sortByLabel "node"}}{{if $i}} {{end}}{{$voter.Labels.node}}{{end}}'
           over: '{{$labels.cluster}}: voter down alert cleared'
           runbook_url: /runbooks/VoterDown
           summary: |-
-            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster) | sortByLabel "node" -}}
+            {{$down:=query (printf `max by (node) (quorum_peer_up{cluster=%q}) == 0 and on (node) quorum_member_info{cluster=%q,role="voter"} == 1` $labels.cluster $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}: voter{{with $down}}{{with (first .).Labels.node}} {{.}} is down{{with query (printf `topk(1, sum by (reason) (increase(quorum_peer_failures_total{cluster=%q,node=%q}[2m])) > 0)` $labels.cluster .)}} ({{reReplaceAll "_" " " (first .).Labels.reason}}){{end}}{{end}}{{else}} is down{{end}}, {{$value}} left. Start it, do not restart any other node
         expr: gjallarhorn:alert:value{alertname="VoterDown"} and gjallarhorn:alert:lasted
           >= 600
@@ -1811,7 +1732,7 @@ spec:
       - alert: CertExpiring
         annotations:
           action: |-
-            {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file) | sortByLabel "instance" -}}
+            {{with query (printf `min by (instance) (quorum_certificate_not_after_timestamp_seconds{cluster=%q} and on (file) label_replace(vector(1), "file", %q, "", "")) < time() + 30 * 86400` $labels.cluster $labels.file)|sortByLabel "instance" -}}
             On {{range $i, $node:=.}}{{if $i}}, {{end}}{{stripPort $node.Labels.instance}}{{end}}{{else}}On that node{{end}}: {{if match "^(server|front-proxy-client)[.]crt$" $labels.file}}`sudo microk8s refresh-certs -e {{$labels.file}}`, one node at a time.{{else if match "^etcd-" $labels.file}}restart the exporter, which may have an old copy. If the alert stays, renew it as the runbook says.{{else}}renew it as the runbook says. `microk8s refresh-certs` alone is not enough.{{end}}
           condition: floor((min by (cluster, file) (quorum_certificate_not_after_timestamp_seconds)
             - time()) / 86400) < 30
@@ -1858,7 +1779,7 @@ spec:
       - alert: StoreFrozen
         annotations:
           action: |-
-            {{with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
+            {{with query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
             On {{(first .).Labels.node}}: `df -h /var/snap`, then `microk8s stop` and `microk8s start`. Its dqlite no longer stores the last write, most often since its disk was full for a moment.{{else}}{{$writable:=query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster)}}{{if and $writable (query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster))}}On each voter: `iostat -x 5 3`, then `journalctl -u snap.microk8s.daemon-k8s-dqlite -n 100`.{{else if $writable}}On each node: `microk8s kubectl get --raw /readyz`. Where it fails: `journalctl -u snap.microk8s.daemon-kubelite -n 50`.{{else}}{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}}On each member: `dmesg -T | tail -50`, and read etcd's log. Then check the API server.{{else}}Check the disk of every voter: `df -h /var/snap`. Free up space before you restart anything.{{end}}{{end}}{{end}}
           condition: max(delta(quorum_raft_last_index[1m])) == 0
           description: 'The cluster has a leader, but nothing has been stored for two minutes:
@@ -1876,7 +1797,7 @@ spec:
           over: '{{$labels.cluster}}: frozen datastore alert cleared'
           runbook_url: /runbooks/StoreFrozen
           summary: |-
-            {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster) | sortByLabel "node" -}}
+            {{$behind:=query (printf `max by (node) (quorum_peer_stays_behind{cluster=%q}) == 1` $labels.cluster)|sortByLabel "node" -}}
             {{$labels.cluster}}:{{if query (printf `quorum_view_authority{cluster=%q,backend="etcd"}` $labels.cluster)}} etcd has a leader and stores nothing. Check its disks, and that Kubernetes runs{{else if and (not $behind) (query (printf `count(group by (instance) (quorum_store_writable{cluster=%q} == 1 and on (job, instance) quorum_own_member_info{role="voter"} unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""})) >= max(quorum_voters{cluster=%q})` $labels.cluster $labels.cluster))}} nothing is stored, although all voters have space.{{if query (printf `(quorum_api_server_ready{cluster=%q} == 1 or quorum_api_server_fault{cluster=%q,reason="no_datastore"}) unless on (job, instance) gjallarhorn:check{alertname="SeparateCluster",alert_state=""}` $labels.cluster $labels.cluster)}} Look for a slow disk{{else}} Check that Kubernetes runs{{end}}{{else}} datastore accepts no writes, the Kubernetes API hangs.{{with $behind}} Restart MicroK8s on {{(first .).Labels.node}}{{else}} Check voters for a full disk{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="StoreFrozen"} and gjallarhorn:alert:lasted
           >= 60
@@ -2036,7 +1957,7 @@ spec:
             data alert cleared'
           runbook_url: /runbooks/SourceStale
           summary: |-
-            {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state" | first}}{{.Labels.state}}{{end}}){{end -}}
+            {{stripPort $labels.instance}}: no {{if ne $labels.role "quorum"}}{{$labels.role}} {{end}}{{$labels.source}} data {{if gt $value 0.0}}for {{humanizeDuration $value}}{{else}}since the exporter started{{end}}{{with query (printf `count by (state) (gjallarhorn_source_state{instance=%q,role=%q,source=%q,state!="ok"} == 1)` $labels.instance $labels.role $labels.source)}} ({{with . | sortByLabel "state"|first}}{{.Labels.state}}{{end}}){{end -}}
             . Run {{ if eq $labels.role "quorum" }}curl localhost:19137/explain/quorum{{ else }}curl localhost:19134/explain/{{$labels.role}}{{ end }}
         expr: gjallarhorn:alert:value{alertname="SourceStale"} and gjallarhorn:alert:lasted
           >= 300
@@ -2119,8 +2040,8 @@ spec:
           description: A test alert that always fires. If it no longer arrives, real alerts
             do not arrive either.
           evidence: |-
-            {{$now:=query "floor(vector(time()))" | first | value | printf "%.0f" -}}
-            running {{$now}} {{query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))` | first | value | printf "%.0f"}} Watchdog
+            {{$now:=query "floor(vector(time()))"|first|value | printf "%.0f" -}}
+            running {{$now}} {{query `floor(max(ALERTS_FOR_STATE{alertname="Watchdog",severity="info"}) or vector(time()))`|first|value | printf "%.0f"}} Watchdog
             {{- range query `floor(bottomk(100, (gjallarhorn:alert:last_seen{severity!="info"} > 0 or (gjallarhorn:alert:last_seen > 0) + 1e10) and on (alertname, severity, alert_id) gjallarhorn:alert:state{alert_state="no_data"}) % 1e10)`}}
             no_data {{$now}} {{printf "%.0f" .Value}} {{with .Labels}}{{.alertname}}/{{.severity}}/{{printf (or (and (match "[[:cntrl:]]" .alert_id) "%q") "%s") .alert_id}}{{end}}
             {{- end}}
@@ -2296,76 +2217,58 @@ spec:
         labels: {}
         record: gjallarhorn:alert:open
       - expr: |-
-          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
+          0*(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:labels{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d]))or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels:
           alert_state: open
         record: gjallarhorn:current
-      - expr: |-
-          max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}unless on(job,instance) up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-          *on(job,alert_key)group_left(instance) topk by(job,alert_key)(1,label_replace(label_join(up^0 and on(job) gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))
-          or on(alertname,severity,alert_id) gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+      - expr: max without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,label_replace(label_join(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}unless
+          on(job,instance)up,"alert_key","\t","alert_key","instance"),"alert_key","$1$2$3","alert_key","(?s)([^\t]+)\t.*(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))*on(job,alert_key)group_left(instance)topk
+          by(job,alert_key)(1,label_replace(label_join(up^0 and on(job)gjallarhorn:current,"alert_key","\t","pod","instance"),"alert_key","$1$2$3","alert_key","(.+?)(?:-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?\t(?:[0-9.]+|\\[.*\\])(:\\d+)|.*\t(.*?)(?::(?:19134|19193|9090|9093|9100|9633))?"))or
+          on(alertname,severity,alert_id)gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
         labels: {}
         record: gjallarhorn:held
       - expr: |-
           0*gjallarhorn:held{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
-          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:open)
         labels: {}
         record: gjallarhorn:last
-      - expr: (backup_left_out_targets > 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}
-          > 0 unless on(job,instance) backup_left_out_targets)
+      - expr: (backup_left_out_targets> 0 or backup_left_out_items{what!="details"}or gjallarhorn_series_dropped{role="backup"}>
+          0 unless on(job,instance)backup_left_out_targets)
         record: gjallarhorn:term:left_out
       - expr: (label_replace(gjallarhorn_source_up{role="backup"}==1,"target","$1","item","(.+)")unless
-          on(job,instance) gjallarhorn:term:left_out)
+          on(job,instance)gjallarhorn:term:left_out)
         record: gjallarhorn:term:read
-      - expr: (backup_last_success_timestamp_seconds and on(job,instance,target) gjallarhorn:term:read
-          unless on(job,instance,target,item) backup_deadline_timestamp_seconds)
+      - expr: (backup_last_success_timestamp_seconds and on(job,instance,target)gjallarhorn:term:read
+          unless on(job,instance,target,item)backup_deadline_timestamp_seconds)
         record: gjallarhorn:term:unscheduled
-      - expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)
-          topk by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)
-          backup_last_success_timestamp_seconds > 0,"data","/","location","item"),"data","$1","data","(?:.*,
-          copy of )?(.*?)/?")and on(job,instance,data) backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
+      - expr: (label_replace(label_join((backup_last_success_timestamp_seconds==0)*on(job,instance,target)group_left(location)topk
+          by(job,instance,target)(1,backup_target_info{kind="zfs"})and on(job,instance,target)backup_last_success_timestamp_seconds>
+          0,"data","/","location","item"),"data","$1","data","(?:.*, copy of )?(.*?)/?")and
+          on(job,instance,data)backup_data_state{type="dataset",state=~"none|new|scratch"}==1)
         record: gjallarhorn:term:told_as_missing
       - expr: |-
-          label_join(time() -(backup_last_success_timestamp_seconds > 0)
-          and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
-          unless on(job,instance,target,item) backup_paused==1
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
-          unless on(job,instance,target,item) backup_paused==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0
-          and on(job,instance,target,item) backup_deadline_timestamp_seconds >= time())
+          label_join(time()-(backup_last_success_timestamp_seconds> 0)and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)backup_paused==1
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupOverdue"}and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)backup_paused==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupOverdue"} >= 3600,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupOverdue"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0 and on(job,instance,target,item)backup_deadline_timestamp_seconds >= time())
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupOverdue
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(time() - backup_first_seen_timestamp_seconds
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
-          and on(job,instance,target,item) backup_deadline_timestamp_seconds
-          unless on(job,instance,target,item) backup_paused==1
-          and on(job,instance,target,item) backup_lost_total==0
-          and on(job,instance,target,item) backup_deadline_timestamp_seconds < time()
-          unless on(job,instance,target,item) gjallarhorn:term:told_as_missing
-          or on(job,instance,target,item)(time() - backup_first_seen_timestamp_seconds
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds==0
-          and on(job,instance,target,item) backup_deadline_timestamp_seconds
-          unless on(job,instance,target,item) backup_paused==1
-          unless on(job,instance,target,item) gjallarhorn:term:told_as_missing)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
+          label_join(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 and on(job,instance,target,item)backup_lost_total==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds < time()unless on(job,instance,target,item)gjallarhorn:term:told_as_missing
+          or on(job,instance,target,item)(time()-backup_first_seen_timestamp_seconds and on(job,instance,target,item)backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_deadline_timestamp_seconds unless on(job,instance,target,item)backup_paused==1 unless on(job,instance,target,item)gjallarhorn:term:told_as_missing)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupNeverSucceeded"} >= 3600,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupNeverSucceeded"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupNeverSucceeded
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((backup_last_files==0 or backup_last_size_bytes==0)
-          and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}
-          and on(job,instance,target,item) backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)
-          and on(job,instance,target,item) backup_last_result{result=~"ok|warning"}==1)
+          label_join((backup_last_files==0 or backup_last_size_bytes==0)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupEmpty"}and on(job,instance,target,item)backup_last_result{result=~"partial|failed"}==1)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupEmpty"},"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupEmpty"}and on(job,instance,target,item)((backup_last_files or backup_last_size_bytes)and on(job,instance,target,item)backup_last_result{result=~"ok|warning"}==1)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupEmpty
@@ -2380,10 +2283,9 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(100*((backup_last_files > 0) /(backup_usual_files > 0) <=(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0)or(backup_last_files > 0) /(backup_usual_files > 0))) < 50
-          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}
-          and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item) gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files > 0) /(backup_usual_files > 0)or(backup_last_size_bytes > 0) /(backup_usual_size_bytes > 0))
+          label_join(floor(100*((backup_last_files> 0)/(backup_usual_files> 0) <=(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0)or(backup_last_files> 0)/(backup_usual_files> 0))) < 50
+          or on(job,instance,target,item)(gjallarhorn:last{alertname="BackupShrunk"}and on(job,instance,target,item)(backup_last_files==0 or backup_last_size_bytes==0 or backup_last_result{result="failed"}==1))and on(job,instance,target,item)gjallarhorn:held{alertname="BackupShrunk"},"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupShrunk"}and on(job,instance,target,item)((backup_last_files> 0)/(backup_usual_files> 0)or(backup_last_size_bytes> 0)/(backup_usual_size_bytes> 0))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupShrunk
@@ -2398,7 +2300,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_verify_failed_timestamp_seconds > 0,"alert_id","/","job","instance","target","item")
+          label_join(backup_verify_failed_timestamp_seconds> 0,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupVerifyFailed",alert_group="gjallarhorn-backup"}and on(job,instance,target,item)(backup_verified_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
@@ -2406,18 +2308,16 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_unreadable_snapshots > 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
-          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots
-          unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target) backup_damaged))
+          label_join(backup_unreadable_snapshots> 0 or 0*(backup_damaged==1),"alert_id","/","job","instance","target")
+          or gjallarhorn:current{alertname="BackupDamaged",alert_group="gjallarhorn-backup"}and on(job,instance,target)(backup_unreadable_snapshots unless on(job,instance,target)(backup_read_back_state unless on(job,instance,target)backup_damaged))
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupDamaged
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(time() - backup_removed_timestamp_seconds < 2*86400
-          and on(job,instance,target) backup_target_info{kind=~"velero|cronjobs"}
-          or on(job,instance,target,item)(time() - backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
+          label_join(time()-backup_removed_timestamp_seconds < 2*86400 and on(job,instance,target)backup_target_info{kind=~"velero|cronjobs"}
+          or on(job,instance,target,item)(time()-backup_removed_timestamp_seconds < 2*86400)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupScheduleRemoved"} >= 3600,"alert_id","/","job","instance","target","item")
           or gjallarhorn:current{alertname="BackupScheduleRemoved"}and on(job,instance,target,item)(backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
@@ -2425,9 +2325,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(time() - backup_deadline_timestamp_seconds > 7*86400
-          and on(job,instance,target,item) backup_paused==1,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item) backup_deadline_timestamp_seconds)
+          label_join(time()-backup_deadline_timestamp_seconds> 7*86400 and on(job,instance,target,item)backup_paused==1,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupPaused"}and on(job,instance,target,item)(backup_paused and on(job,instance,target,item)backup_deadline_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupPaused
@@ -2442,30 +2341,25 @@ spec:
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_last_success_timestamp_seconds==0
-          and on(job,instance,target,item) backup_lost_total > 0
-          unless on(job,instance,target,item) gjallarhorn:term:unscheduled
-          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item) gjallarhorn:term:unscheduled)and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds > 0)
+          label_join(backup_last_success_timestamp_seconds==0 and on(job,instance,target,item)backup_lost_total> 0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled
+          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)gjallarhorn:term:unscheduled)and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="critical"} >= 300,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupLost",severity="critical"}and on(job,instance,target,item)(backup_last_success_timestamp_seconds> 0)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(increase(backup_lost_total[1d]) > 0
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds > 0
-          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0
-          unless on(job,instance,target,item) ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item) gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
-          or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total
-          and on(job,instance,target,item) backup_last_success_timestamp_seconds)
+          label_join(increase(backup_lost_total[1d])> 0 and on(job,instance,target,item)backup_last_success_timestamp_seconds> 0
+          or on(job,instance,target,item)(backup_last_success_timestamp_seconds==0 unless on(job,instance,target,item)ALERTS{alertname="BackupLost",severity="critical"})and on(job,instance,target,item)gjallarhorn:held{alertname="BackupLost",severity="warning"} >= 300,"alert_id","/","job","instance","target","item")
+          or gjallarhorn:current{alertname="BackupLost",severity="warning"}and on(job,instance,target,item)(backup_lost_total and on(job,instance,target,item)backup_last_success_timestamp_seconds)
         labels:
           alert_group: gjallarhorn-backup
           alertname: BackupLost
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item) gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item) label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds > 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
+          label_join(label_replace(max by(job,instance,item,state)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state!~"ok|absent"}==1 or(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets",state="absent"}==1 unless on(job,instance,source,item)gjallarhorn_source_last_success_timestamp_seconds{role="backup"}unless on(job,instance,item)label_replace(group by(job,instance,target)(backup_last_success_timestamp_seconds> 0),"item","$1","target","(.*)"))),"target","$1","item","(.*)"),"alert_id","/","job","instance","item")
           or gjallarhorn:current{alertname="BackupUnreadable"}and on(job,instance,item)(gjallarhorn_source_state{role="backup",source!~"targets|claims|datasets"}==1)
         labels:
           alert_group: gjallarhorn-backup
@@ -2473,7 +2367,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"})) > 0,"alert_id","/","job","instance")
+          label_join(sum by(job,instance)(backup_left_out_targets or max by(job,instance,target)(backup_left_out_items{what=~"deadlines|alerts"}))> 0,"alert_id","/","job","instance")
           or gjallarhorn:current{alertname="BackupsLeftOut"}and on(job,instance)(backup_left_out_targets)
         labels:
           alert_group: gjallarhorn-backup
@@ -2489,25 +2383,15 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance) gjallarhorn_build_info
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,target) backup_target_info unless on(job,instance) gjallarhorn:term:left_out
-          or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots > 0)
-          or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target) backup_store_available
-          or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target) gjallarhorn:term:read
-          or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target) gjallarhorn:term:read unless on(job,instance,target,item) backup_last_success_timestamp_seconds
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)
-          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item) backup_paused==1
-          or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item) gjallarhorn:term:told_as_missing
-          or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item) gjallarhorn:term:unscheduled
+          gjallarhorn:current{alertname=~"BackupsLeftOut"}and on(job,instance)gjallarhorn_build_info
+          or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupDamaged|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost|BackupUnreadable|BackupStoreUnavailable"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,target)backup_target_info unless on(job,instance)gjallarhorn:term:left_out or gjallarhorn:current{alertname=~"BackupDamaged"}and on(job,instance,target)(backup_read_back_state{state!~"waiting|failed"}or backup_target_info{method="file-time"})unless on(job,instance,target)(backup_damaged or backup_unreadable_snapshots> 0)or gjallarhorn:current{alertname=~"BackupStoreUnavailable"}and on(job,instance,target)backup_store_available or gjallarhorn:current{alertname=~"BackupPartMissing"}and on(job,instance,target)gjallarhorn:term:read or gjallarhorn:current{alertname=~"BackupShrunk"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)(backup_usual_files or backup_usual_size_bytes)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target)gjallarhorn:term:read unless on(job,instance,target,item)backup_last_success_timestamp_seconds or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupEmpty|BackupIncomplete|BackupShrunk|BackupPartMissing|BackupVerifyFailed|BackupScheduleRemoved|BackupPaused|BackupForgotten|BackupLost"}and on(job,instance,target,item)(backup_removed_timestamp_seconds or backup_forgotten_timestamp_seconds)or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded"}and on(job,instance,target,item)backup_paused==1 or gjallarhorn:current{alertname=~"BackupNeverSucceeded"}and on(job,instance,target,item)gjallarhorn:term:told_as_missing or(gjallarhorn:current{alertname="BackupLost",severity="critical"}or gjallarhorn:current{alertname=~"BackupOverdue|BackupNeverSucceeded|BackupScheduleRemoved|BackupPaused"})and on(job,instance,target,item)gjallarhorn:term:unscheduled
         labels:
           alert_group: gjallarhorn-backup
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join(backup_data_state{state="dropped"}==1
-          unless on(job,instance,target) time() - backup_removed_timestamp_seconds < 3600
-          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
+          label_join(backup_data_state{state="dropped"}==1 unless on(job,instance,target)time()-backup_removed_timestamp_seconds < 3600
+          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupDataDropped"} >= 900,"alert_id","/","job","instance","type","data")
           or gjallarhorn:current{alertname="BackupDataDropped"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
@@ -2516,7 +2400,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(backup_data_state{state="none"}==1
-          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data) gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
+          or on(job,instance,type,data)(backup_data_state{state=~"none|dropped|late"}==1)and on(job,instance,type,data)gjallarhorn:held{alertname="BackupMissing"} >= 900,"alert_id","/","job","instance","type","data")
           or gjallarhorn:current{alertname="BackupMissing"}and on(job,instance,type,data)(backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
@@ -2524,8 +2408,8 @@ spec:
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor(((backup_data_expiry_timestamp_seconds > 0) - time()) / 86400) < 7,"alert_id","/","job","instance","type","data")
-          or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data) backup_data_state{state="covered"}==1)
+          label_join(floor(((backup_data_expiry_timestamp_seconds> 0)-time())/86400) < 7,"alert_id","/","job","instance","type","data")
+          or gjallarhorn:current{alertname="BackupCopyExpiring"}and on(job,instance,type,data)(backup_data_expiry_timestamp_seconds and on(job,instance,type,data)backup_data_state{state="covered"}==1)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupCopyExpiring
@@ -2541,7 +2425,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(count by(job,instance,target)(backup_data_state{reason="storage"}),"alert_id","/","job","instance","target")
-          or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id) time() - gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id) gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
+          or(label_replace(gjallarhorn:current{alertname="BackupPoolUnknown"} >= 3600 and on(alert_id)time()-gjallarhorn:alert:open{alertname="BackupPoolUnknown"} < 600,"alert_state","clearing","","")or on(alert_id)gjallarhorn:current{alertname="BackupPoolUnknown"})and on(job,instance,target)(backup_data_state unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0)
         labels:
           alert_group: gjallarhorn-backup-coverage
           alertname: BackupPoolUnknown
@@ -2556,12 +2440,8 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance) gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance) gjallarhorn_build_info unless on(job,instance,type) label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")
-          or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source) gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type) label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data) backup_data_state unless on(job,instance) gjallarhorn_series_dropped{role="backup"} > 0
-          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)
-          or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data) backup_data_expiry_timestamp_seconds
+          gjallarhorn:current{alertname=~"BackupPoolUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance)gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==0
+          or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated|BackupCoverageUnknown"}and on(job,instance)gjallarhorn_build_info unless on(job,instance,type)label_replace(gjallarhorn_source_blocked_seconds{role="backup",source=~"claims|datasets"},"type","$1","source","(.*)s")or gjallarhorn:current{alertname=~"BackupCoverageUnknown"}and on(job,instance,source)gjallarhorn_source_state{role="backup",source=~"claims|datasets",state="absent"}==1 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type)label_replace(gjallarhorn_source_up{role="backup",source=~"claims|datasets"}==1,"type","$1","source","(.*)s")unless on(job,instance,type,data)backup_data_state unless on(job,instance)gjallarhorn_series_dropped{role="backup"}> 0 or gjallarhorn:current{alertname=~"BackupDataDropped|BackupMissing|BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)(backup_data_state{state=~"scratch|copy"}==1 or backup_data_state{state="unknown",reason=~"elsewhere|holds-backups"}==1)or gjallarhorn:current{alertname=~"BackupCopyExpiring|BackupClaimRecreated"}and on(job,instance,type,data)backup_data_expiry_timestamp_seconds
         labels:
           alert_group: gjallarhorn-backup-coverage
           alert_state: removed
@@ -2574,21 +2454,20 @@ spec:
       - expr: min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset
           4d))
         record: gjallarhorn:term:low_4
-      - expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0 + on(job,pool)group_left()
-          max by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance) up)
+      - expr: gjallarhorn:term:low_4 or 0*gjallarhorn:term:low_0+on(job,pool)group_left()max
+          by(job,pool)(gjallarhorn:term:low_4 unless on(job,instance)up)
         record: gjallarhorn:term:low_before
       - expr: |-
-          label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)) - gjallarhorn:term:low_0,"day","0","","")
-          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)) - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
-          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)) - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
-          or label_replace(gjallarhorn:term:low_4 - min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
+          label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d))-gjallarhorn:term:low_0,"day","0","","")
+          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 1d)),"day","1","","")
+          or label_replace(min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d))-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 2d)),"day","2","","")
+          or label_replace(gjallarhorn:term:low_4-min by(job,instance,pool)(min_over_time(zfs_pool_available_bytes[1d] offset 3d)),"day","3","","")
         record: gjallarhorn:term:growth
       - expr: |-
-          label_join((gjallarhorn:term:percent_of_quota >= 90)
-          *on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim) topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim) topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
+          label_join((gjallarhorn:term:percent_of_quota >= 90)*on(job,instance,pool,dataset)group_left(namespace,persistentvolumeclaim)topk by(job,instance,pool,dataset)(1,label_replace(label_replace(zfs_dataset_claim_info{claim!=""},"namespace","$1","claim_namespace","(.*)"),"persistentvolumeclaim","$1","claim","(.*)")or zfs_dataset_claim_info{claim=""}*on(volume)group_left(namespace,persistentvolumeclaim)topk by(volume)(1,label_replace(kube_persistentvolumeclaim_info{volumename!=""},"volume","$1","volumename","(.*)")))
           or on(job,instance,pool,dataset)
           gjallarhorn:term:percent_of_quota >= 90
-          or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota >= 90 - 5)and on(job,instance,pool,dataset) gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
+          or on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota >= 90-5)and on(job,instance,pool,dataset)gjallarhorn:held{alertname="ZfsQuotaNearlyFull"} >= 900,"alert_id","/","job","instance","pool","dataset")
           or gjallarhorn:current{alertname="ZfsQuotaNearlyFull"}and on(job,instance,pool,dataset)(gjallarhorn:term:percent_of_quota)
         labels:
           alert_group: gjallarhorn-datasets
@@ -2596,8 +2475,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}) > 0
-          and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
+          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsDatasetLocked"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="locked"}==0)
         labels:
           alert_group: gjallarhorn-datasets
@@ -2605,8 +2483,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}) > 0
-          and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
+          label_join(max by(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"})> 0 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsDatasetUnmounted"}and on(job,instance,pool)(zfs_pool_unusable_datasets{reason="unmounted"}==0)
         labels:
           alert_group: gjallarhorn-datasets
@@ -2614,8 +2491,7 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_readonly==1
-          and on(job,instance,pool) zfs_pool_expected,"alert_id","/","job","instance","pool")
+          label_join(zfs_pool_readonly==1 and on(job,instance,pool)zfs_pool_expected,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolReadOnly"}and on(job,instance,pool)(zfs_pool_readonly==0)
         labels:
           alert_group: gjallarhorn-datasets
@@ -2623,127 +2499,103 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(ceil(gjallarhorn:term:low_0 /(quantile by(job,instance,pool)(1 / 3,gjallarhorn:term:growth) > 0)) <= 14
-          and count by(job,instance,pool)((gjallarhorn:term:growth)*(14 + 16) > on(job,instance,pool)group_left() gjallarhorn:term:low_0)==4
-          and on(job,instance,pool) zfs_pool_available_bytes
-          or on(job,instance,pool)(ceil(gjallarhorn:term:low_0 /((gjallarhorn:term:low_before - gjallarhorn:term:low_0) / 4 > 0)) <= 14 + 16
-          and on(job,instance,pool) zfs_pool_available_bytes)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool) gjallarhorn:term:low_before)
+          label_join(ceil(gjallarhorn:term:low_0/(quantile by(job,instance,pool)(1/3,gjallarhorn:term:growth)> 0)) <= 14 and count by(job,instance,pool)((gjallarhorn:term:growth)*(14+16)> on(job,instance,pool)group_left()gjallarhorn:term:low_0)==4 and on(job,instance,pool)zfs_pool_available_bytes
+          or on(job,instance,pool)(ceil(gjallarhorn:term:low_0/((gjallarhorn:term:low_before-gjallarhorn:term:low_0)/4> 0)) <= 14+16 and on(job,instance,pool)zfs_pool_available_bytes)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFillingUp"} >= 3600,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolFillingUp"}and on(job,instance,pool)(zfs_pool_available_bytes and on(job,instance,pool)gjallarhorn:term:low_before)
         labels:
           alert_group: gjallarhorn-datasets
           alertname: ZfsPoolFillingUp
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"}and on(job,instance) zfs_up==1 unless on(job,instance,pool) zfs_pool_expected
-          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"}and on(job,instance,pool) zfs_pool_datasets unless on(job,instance,pool,dataset) zfs_dataset_quota_used_ratio
-          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alertname=~"ZfsDatasetLocked|ZfsDatasetUnmounted|ZfsPoolReadOnly"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected
+          or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull"}and on(job,instance,pool)zfs_pool_datasets unless on(job,instance,pool,dataset)zfs_dataset_quota_used_ratio or gjallarhorn:current{alertname=~"ZfsQuotaNearlyFull|ZfsPoolFillingUp"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-datasets
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          smart_disk_info*on(instance,serial)group_left(pool,vdev) topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial) topk by(instance,device)(1,smart_disk_info)))
-          or on(job,instance,serial) smart_disk_info
+          smart_disk_info*on(instance,serial)group_left(pool,vdev)topk by(instance,serial)(1,group by(instance,serial,pool,vdev)(zfs_disk_info{serial!=""}or group by(instance,device,pool,vdev)(zfs_disk_info{slot=~".*-usb.*"})*on(instance,device)group_left(serial)topk by(instance,device)(1,smart_disk_info)))
+          or on(job,instance,serial)smart_disk_info
         record: gjallarhorn:term:placed_disks
       - expr: |-
-          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev) zfs_vdev_damaged==1,"told_by","zfs_state","","")
-          or on(instance,serial) label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev) ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
+          label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)zfs_vdev_damaged==1,"told_by","zfs_state","","")
+          or on(instance,serial)label_replace(gjallarhorn:term:placed_disks and on(instance,pool,vdev)ALERTS{alertname="ZfsDeviceErrors",alertstate="firing"},"told_by","zfs_errors","","")
         record: gjallarhorn:term:told_by_zfs
       - expr: |-
-          label_join((smart_disk_failing==1)
-          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial) smart_disk_info)
-          unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial) smart_disk_info)
+          label_join((smart_disk_failing==1)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname="DiskFailing",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+          or on(job,instance,serial)(smart_disk_failing==1)and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskFailing"},"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartDiskFailing"}and on(job,instance,serial)(smart_disk_failing==0 and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskFailing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"}) > 0)
-          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) label_replace(smart_disk_info and on(serial) ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial) smart_disk_info)
-          unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"}) > 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"}) > 0)and on(job,instance,serial) gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial) smart_disk_info)
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)label_replace(smart_disk_info and on(serial)ALERTS{alertname=~"DiskFailing|DiskBadSectors",alertstate="firing"},"told_by","smartctl_exporter","","")or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})> 0 or max by(job,instance,serial)(smart_disk_errors{kind="pending"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartErrorsGrowing"},"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartErrorsGrowing"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind!="cable"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsGrowing
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"}) >= 50)*on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial) smart_disk_info)
+          label_join((max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"}) >= 50)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartErrorsOld"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors{kind!~"cable|pending"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartErrorsOld
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) >= 2)
-          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info)
-          unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
-          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) > 0)and on(job,instance,serial) gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial) smart_disk_info)
+          label_join((max by(job,instance,serial)(smart_disk_errors_new{kind="cable"}) >= 2)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info)unless on(instance,pool,vdev)(zfs_vdev_damaged==1 unless zfs_vdev_damaged offset 2m)
+          or on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})> 0)and on(job,instance,serial)gjallarhorn:held{alertname="SmartCableErrors"},"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartCableErrors"}and on(job,instance,serial)(max by(job,instance,serial)(smart_disk_errors_new{kind="cable"})and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartCableErrors
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((round(100*smart_disk_wear_ratio) >= 90)
-          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial) smart_disk_info)
+          label_join((round(100*smart_disk_wear_ratio) >= 90)*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks),"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartDiskWorn"}and on(job,instance,serial)(smart_disk_wear_ratio and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskWorn
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((smart_disk_temperature_celsius > 70 or smart_disk_temperature_celsius > 55 and on(job,instance,serial) smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_problem{problem="temperature"})
-          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-          or on(job,instance,serial)(smart_disk_temperature_celsius > 70 - 3
-          or smart_disk_temperature_celsius > 55 - 3 and on(job,instance,serial) smart_disk_info{medium="hdd"})and on(job,instance,serial) gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial) smart_disk_info)
+          label_join((smart_disk_temperature_celsius> 70 or smart_disk_temperature_celsius> 55 and on(job,instance,serial)smart_disk_info{medium="hdd"}or smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_problem{problem="temperature"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
+          or on(job,instance,serial)(smart_disk_temperature_celsius> 70-3
+          or smart_disk_temperature_celsius> 55-3 and on(job,instance,serial)smart_disk_info{medium="hdd"})and on(job,instance,serial)gjallarhorn:held{alertname="SmartDiskHot"} >= 1500,"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartDiskHot"}and on(job,instance,serial)(smart_disk_temperature_celsius and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartDiskHot
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(((time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial) smart_disk_state{state="failed"}or(time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 8*86400 and on(job,instance,serial) smart_disk_state{state="idle"}or(time() -(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds)) > 36*86400 and on(job,instance,serial) smart_disk_state{state="asleep"})
-          *on(job,instance,serial)group_left(name,pool,vdev) topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)
-          *on(instance,serial)group_left(told_by) topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial) smart_disk_info),"alert_id","/","job","instance","serial")
-          or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time() - smart_disk_read_timestamp_seconds < 86400
-          and on(job,instance,serial) smart_disk_state{state!="failed"}and on(job,instance,serial) smart_disk_info)
+          label_join(((time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))and on(job,instance,serial)smart_disk_state{state="failed"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 8*86400 and on(job,instance,serial)smart_disk_state{state="idle"}or(time()-(smart_disk_read_timestamp_seconds or smart_disk_first_seen_timestamp_seconds))> 36*86400 and on(job,instance,serial)smart_disk_state{state="asleep"})*on(job,instance,serial)group_left(name,pool,vdev)topk by(job,instance,serial)(1,gjallarhorn:term:placed_disks)*on(instance,serial)group_left(told_by)topk by(instance,serial)(1,gjallarhorn:term:told_by_zfs or on(instance,serial)smart_disk_info),"alert_id","/","job","instance","serial")
+          or gjallarhorn:current{alertname="SmartReadingOld"}and on(job,instance,serial)(time()-smart_disk_read_timestamp_seconds < 86400 and on(job,instance,serial)smart_disk_state{state!="failed"}and on(job,instance,serial)smart_disk_info)
         labels:
           alert_group: gjallarhorn-smart
           alertname: SmartReadingOld
           severity: warning
         record: gjallarhorn:check
-      - expr: gjallarhorn:current{alert_group="gjallarhorn-smart"}and on(job,instance) gjallarhorn_source_up{role="smart",source="timer"}==1
-          unless on(job,instance,serial) smart_disk_info unless on(job,instance,serial)
-          smart_disk_state
+      - expr: gjallarhorn:current{alert_group="gjallarhorn-smart"}and on(job,instance)gjallarhorn_source_up{role="smart",source="timer"}==1
+          unless on(job,instance,serial)smart_disk_info unless on(job,instance,serial)smart_disk_state
         labels:
           alert_group: gjallarhorn-smart
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_join((zfs_vdev_slowdown_ratio
-          *on(job,instance,pool,vdev)group_left(name,serial)
-          topk by(job,instance,pool,vdev)(1,zfs_disk_info) >= 3
-          and on(pool,vdev) zfs_vdev_slowdown_ratio offset 10m >= 3
-          or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio
-          *on(job,instance,pool,vdev)group_left(name,serial)
-          topk by(job,instance,pool,vdev)(1,zfs_disk_info) >(1 + 3) / 2)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskLagging"} >= 3000)
-          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev) zfs_vdev_slowdown_ratio < 3 unless on(alert_subject) vector(1))
-          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject) zfs_vdev_slowdown_ratio
-          *on(job,instance,pool,vdev)group_left(name,serial)
+          label_join((zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
+          topk by(job,instance,pool,vdev)(1,zfs_disk_info) >= 3 and on(pool,vdev)zfs_vdev_slowdown_ratio offset 10m >= 3
+          or on(job,instance,pool,vdev)(zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
+          topk by(job,instance,pool,vdev)(1,zfs_disk_info)>(1+3)/2)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskLagging"} >= 3000)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")and on(job,instance,pool,vdev)zfs_vdev_slowdown_ratio < 3 unless on(alert_subject)vector(1))
+          or gjallarhorn:current{alertname="ZfsDiskLagging"}and on(job,instance,pool,vdev,alert_subject)zfs_vdev_slowdown_ratio*on(job,instance,pool,vdev)group_left(name,serial)
           topk by(job,instance,pool,vdev)(1,zfs_disk_info) < 3
         labels:
           alert_group: gjallarhorn-zfs-io
@@ -2751,47 +2603,45 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool) zfs_disk_info unless on(job,instance,pool,vdev) zfs_disk_info unless on(alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")unless on(alert_subject) vector(1))
-          or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_disk_info unless on(job,instance,pool,vdev)zfs_disk_info unless on(alert_subject)(label_replace(zfs_disk_info,"alert_subject","$1","guid","(.*)")unless on(alert_subject)vector(1))
+          or gjallarhorn:current{alert_group="gjallarhorn-zfs-io"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs-io
           alert_state: removed
         record: gjallarhorn:check
-      - expr: floor(100*(1 - zfs_pool_available_bytes / zfs_pool_usable_bytes or zfs_pool_allocated_bytes
-          / zfs_pool_size_bytes unless on(job,instance,pool) last_over_time(zfs_pool_available_bytes[1d])))
+      - expr: floor(100*(1-zfs_pool_available_bytes/zfs_pool_usable_bytes or zfs_pool_allocated_bytes/zfs_pool_size_bytes
+          unless on(job,instance,pool)last_over_time(zfs_pool_available_bytes[1d])))
         record: gjallarhorn:term:percent_full
       - expr: |-
           zfs_pool_last_scrub_completed_timestamp_seconds
           or on(job,instance,pool)
-          (zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool) zfs_pool_info)
+          (zfs_pool_first_seen_timestamp_seconds and on(job,instance,pool)zfs_pool_info)
           or on(job,instance,pool)
-          (zfs_pool_first_seen_timestamp_seconds and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
+          (zfs_pool_first_seen_timestamp_seconds and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_removed_timestamp_seconds))
         record: gjallarhorn:term:last_scrub
       - expr: |-
           label_join(zfs_pool_state{state="suspended"}==1,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}
-          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
+          or gjallarhorn:current{alertname="ZfsPoolSuspended"}and on(job,instance,pool)(zfs_pool_state{state="suspended"}unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolSuspended
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool) zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
+          label_join(max by(job,instance,pool)(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}==1 and on(job,instance,pool)(zfs_vdev_damaged unless on(job,instance,pool)zfs_pool_redundancy_remaining >= 0 or min_over_time(zfs_pool_state{state=~"faulted|unavail|removed|offline|split"}[2m])==1 and zfs_pool_state{state=~"faulted|unavail|removed|offline|split"} offset 2m==1))
           or
-          (max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool) zfs_pool_redundancy_remaining < 0)
+          (max by(job,instance,pool)(zfs_pool_state{state="transitioning"})==1 and on(job,instance,pool)zfs_pool_redundancy_remaining < 0)
           or
-          max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool) zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool) zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-          or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state
-          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
+          max by(job,instance,pool)(min_over_time(zfs_pool_state{state="transitioning"}[10m])==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"}==1 and on(job,instance,pool)zfs_pool_state{state="transitioning"} offset 10m==1 unless on(job,instance,pool)zfs_pool_redundancy_remaining)
+          or on(job,instance,pool)(zfs_pool_state{state!~"online|degraded|suspended|unknown"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolUnavailable"},"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolUnavailable"}and on(job,instance,pool)(zfs_pool_state unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolUnavailable
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_txg_syncing_seconds > 60,"alert_id","/","job","instance","pool")
+          label_join(zfs_pool_txg_syncing_seconds> 60,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolStalled"}and on(job,instance,pool)(zfs_pool_txg_syncing_seconds)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2807,7 +2657,7 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(time() - zfs_pool_removed_timestamp_seconds < 3600,"alert_id","/","job","instance","pool")
+          label_join(time()-zfs_pool_removed_timestamp_seconds < 3600,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolRemoved"}and on(job,instance,pool)(zfs_pool_removed_timestamp_seconds or zfs_pool_state)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2815,30 +2665,27 @@ spec:
           severity: info
         record: gjallarhorn:check
       - expr: |-
-          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_redundancy_designed > 0) <= 0
-          or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev) zfs_vdev_info{type="mirror"}) <= 0)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
+          label_join(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_redundancy_designed> 0) <= 0
+          or on(job,instance,pool,vdev)(min by(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and on(job,instance,pool,vdev)zfs_vdev_info{type="mirror"}) <= 0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsRedundancyExhausted"},"alert_id","/","job","instance","pool","vdev")
           or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining and zfs_vdev_redundancy_designed)
-          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool) zfs_vdev_redundancy_designed)
-          unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
+          or gjallarhorn:current{alertname="ZfsRedundancyExhausted"}and on(job,instance,pool)(zfs_pool_redundancy_remaining and on(job,instance,pool)zfs_vdev_redundancy_designed)unless on(job,instance,pool,vdev)(zfs_vdev_redundancy_remaining or zfs_vdev_redundancy_designed)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsRedundancyExhausted
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_state{state="degraded"}==1
-          unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool) zfs_pool_redundancy_remaining)
-          or(zfs_pool_state{state="degraded"}==0) + 1 and on(job,instance,pool) zfs_pool_failed_disks
-          or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
-          or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0
-          unless on(job,instance,pool) zfs_pool_state{state!~"online|degraded"}==1)
+          label_join(zfs_pool_state{state="degraded"}==1 unless on(job,instance,pool)(min_over_time(zfs_pool_state{state="degraded"}[1m])==0 unless on(job,instance,pool)zfs_pool_redundancy_remaining)
+          or(zfs_pool_state{state="degraded"}==0)+1 and on(job,instance,pool)zfs_pool_failed_disks
+          or on(job,instance,pool)(zfs_pool_state{state!~"online|transitioning|offline"}==1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolDegraded"} >= 15,"alert_id","/","job","instance","pool")
+          or gjallarhorn:current{alertname="ZfsPoolDegraded"}and on(job,instance,pool)(zfs_pool_state{state="degraded"}==0 unless on(job,instance,pool)zfs_pool_state{state!~"online|degraded"}==1)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsPoolDegraded
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_pool_data_errors > 0,"alert_id","/","job","instance","pool")
+          label_join(zfs_pool_data_errors> 0,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsDataErrors"}and on(job,instance,pool)(zfs_pool_data_errors)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2846,67 +2693,51 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
-          *on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev) max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))
-          > 0
-          unless on(job,instance,pool,vdev) zfs_disk_earlier_errors{was="faulted"}
-          or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))
-          *on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}) > 0)and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)
-          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool) zfs_vdev_errors_total
-          and on(job,instance,pool) zfs_vdev_info
+          label_join(((sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))*on(job,instance,pool,vdev)group_left(state)(topk by(job,instance,pool,vdev)(1,zfs_vdev_state{state="degraded"}==1)or on(job,instance,pool,vdev)max by(job,instance,pool,vdev)(zfs_vdev_state{state="online"}==1))
+          > 0 unless on(job,instance,pool,vdev)zfs_disk_earlier_errors{was="faulted"}
+          or on(job,instance,pool,vdev)(sum by(job,instance,pool,vdev)(max by(job,instance,pool,vdev,type)(zfs_vdev_errors_total{type=~"read|write|checksum"}or zfs_disk_earlier_errors))*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"})> 0)and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDeviceErrors"} >= 120)*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsDeviceErrors"}and on(job,instance,pool)zfs_vdev_errors_total and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDeviceErrors
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk) topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
-          - on(job,instance,pool,vdev)group_left()
+          label_join(((zfs_vdev_slow_ios_total*on(job,instance,pool,vdev)group_left(disk)topk by(job,instance,pool,vdev)(1,zfs_vdev_info{type=~"disk|file"}))
+          -on(job,instance,pool,vdev)group_left()
           min by(job,instance,pool,vdev)(min_over_time(zfs_vdev_slow_ios_total[1h]))
           > 0
-          or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})
-          and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject) gjallarhorn:current{alertname="ZfsDiskSlow"})
-          and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h]) > 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev) gjallarhorn:held{alertname="ZfsDiskSlow"})
-          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool) zfs_vdev_slow_ios_total
-          and on(job,instance,pool) zfs_vdev_slow_ios_total offset 15m
-          and on(job,instance,pool) zfs_vdev_info
+          or on(job,instance,pool,vdev)(max without(alert_id,alert_subject)(gjallarhorn:last{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)")and on(vdev,alert_subject)gjallarhorn:current{alertname="ZfsDiskSlow"})and on(job,instance,pool,vdev)(increase(zfs_vdev_slow_ios_total[1h])> 0 and zfs_vdev_slow_ios_total))and on(job,instance,pool,vdev)gjallarhorn:held{alertname="ZfsDiskSlow"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsDiskSlow"}and on(job,instance,pool)zfs_vdev_slow_ios_total and on(job,instance,pool)zfs_vdev_slow_ios_total offset 15m and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsDiskSlow
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})
-          *on(job,instance,pool,vdev)group_left(class,disk)
+          label_join((max by(job,instance,pool,vdev)(zfs_vdev_state{state=~"closed|offline|removed|cant_open|faulted"})*on(job,instance,pool,vdev)group_left(class,disk)
           topk by(job,instance,pool,vdev)(1,zfs_vdev_info{class=~"spare|cache"})
-          ==1
-          unless on(job,instance,pool,vdev) zfs_vdev_aux{reason="spared"})
-          *on(job,instance,pool,vdev)group_left(alert_subject) topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
-          or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool) zfs_vdev_state
-          and on(job,instance,pool) zfs_vdev_info
+          ==1 unless on(job,instance,pool,vdev)zfs_vdev_aux{reason="spared"})*on(job,instance,pool,vdev)group_left(alert_subject)topk by(job,instance,pool,vdev)(1,label_replace(zfs_vdev_info,"alert_subject","$1","guid","(.*)"))^0,"alert_id","/","job","instance","pool","vdev")
+          or gjallarhorn:current{alertname="ZfsSpareFailed"}and on(job,instance,pool)zfs_vdev_state and on(job,instance,pool)zfs_vdev_info
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsSpareFailed
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(zfs_scan_active{function="resilver"}==1
-          and on(job,instance,pool)
+          label_join(zfs_scan_active{function="resilver"}==1 and on(job,instance,pool)
           max by(job,instance,pool)(changes(zfs_scan_issued_bytes{function="resilver"}[15m]))==0,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsResilverStalled"}and on(job,instance,pool)(zfs_scan_active{function!="resilver"}
           or zfs_scan_active{function="resilver"}==0
-          or changes(zfs_scan_issued_bytes{function="resilver"}[15m]) > 0)
+          or changes(zfs_scan_issued_bytes{function="resilver"}[15m])> 0)
         labels:
           alert_group: gjallarhorn-zfs
           alertname: ZfsResilverStalled
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(floor((time() -(gjallarhorn:term:last_scrub)) / 86400) >= 35
-          unless on(job,instance,pool)
-          (last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool) last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")
+          label_join(floor((time()-(gjallarhorn:term:last_scrub))/86400) >= 35 unless on(job,instance,pool)
+          (last_over_time(zfs_scan_active{function="scrub"}[1h])==1 unless on(job,instance,pool)last_over_time(zfs_scan_paused{function="scrub"}[1h])==1),"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsScrubOverdue"}and on(job,instance,pool)(gjallarhorn:term:last_scrub)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2915,7 +2746,7 @@ spec:
         record: gjallarhorn:check
       - expr: |-
           label_join(gjallarhorn:term:percent_full >= 90
-          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 90 - 2)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
+          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 90-2)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolCapacity"} >= 900,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolCapacity"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2923,10 +2754,9 @@ spec:
           severity: warning
         record: gjallarhorn:check
       - expr: |-
-          label_join(gjallarhorn:term:percent_full >= 95
-          and on(job,instance,pool)
-          (zfs_pool_available_bytes + 12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes - clamp_max(zfs_pool_size_bytes / 32,128*2^30) - zfs_pool_allocated_bytes - 12*3600*deriv(zfs_pool_allocated_bytes[6h])) <= 0.001*zfs_pool_size_bytes
-          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 95 - 1)and on(job,instance,pool) gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
+          label_join(gjallarhorn:term:percent_full >= 95 and on(job,instance,pool)
+          (zfs_pool_available_bytes+12*3600*deriv(zfs_pool_available_bytes[6h])or zfs_pool_size_bytes-clamp_max(zfs_pool_size_bytes/32,128*2^30)-zfs_pool_allocated_bytes-12*3600*deriv(zfs_pool_allocated_bytes[6h])) <= 0.001*zfs_pool_size_bytes
+          or on(job,instance,pool)(gjallarhorn:term:percent_full >= 95-1)and on(job,instance,pool)gjallarhorn:held{alertname="ZfsPoolFull"} >= 300,"alert_id","/","job","instance","pool")
           or gjallarhorn:current{alertname="ZfsPoolFull"}and on(job,instance,pool)(gjallarhorn:term:percent_full)
         labels:
           alert_group: gjallarhorn-zfs
@@ -2934,80 +2764,59 @@ spec:
           severity: critical
         record: gjallarhorn:check
       - expr: |-
-          gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance) zfs_up==1
-          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)
-          or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance) zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)
-          or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance) zfs_up==1 unless on(job,instance,pool) zfs_pool_expected
-          or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool) zfs_pool_removed_timestamp_seconds
+          gjallarhorn:current{alertname=~"ZfsPoolRemoved"}and on(job,instance)zfs_up==1
+          or gjallarhorn:current{alertname=~"ZfsScrubOverdue"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state or zfs_pool_first_seen_timestamp_seconds)or gjallarhorn:current{alertname=~"ZfsPoolUnavailable"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)(zfs_pool_expected or zfs_pool_state)or gjallarhorn:current{alertname=~"ZfsPoolMissing"}and on(job,instance)zfs_up==1 unless on(job,instance,pool)zfs_pool_expected or gjallarhorn:current{alertname=~"ZfsPoolSuspended|ZfsPoolUnavailable|ZfsPoolStalled|ZfsRedundancyExhausted|ZfsPoolDegraded|ZfsDataErrors|ZfsDeviceErrors|ZfsDiskSlow|ZfsSpareFailed|ZfsResilverStalled|ZfsScrubOverdue|ZfsPoolCapacity|ZfsPoolFull"}and on(job,instance,pool)zfs_pool_removed_timestamp_seconds
         labels:
           alert_group: gjallarhorn-zfs
           alert_state: removed
         record: gjallarhorn:check
       - expr: |-
-          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
-          or ignoring(alert_key) label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key) topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))
-          or ignoring(alert_key) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]),
-          "alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),
-          "alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),
-          "alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),
-          "alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
+          label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="",alertname=~"Host(DiskF|Inodes|Memory|OutOf|Reboot|Link).*"}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,last_over_time(gjallarhorn:term:machines[1ms])or last_over_time(gjallarhorn:term:house_machines[1ms])),"alert_key","\t","alert_key","device","alert_subject"),"alert_key","\t$1\t$2$3","alert_key","(?s)(.*?)\t(?:.*?\t(.+)|(.*)\t)")
+          or ignoring(alert_key)label_replace(label_replace(label_replace(label_join(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])*on(job,instance)group_left(alert_key)topk by(job,instance)(1,label_replace(up{pod!="",instance=~"(?:[0-9.]+|\\[.*\\]):\\d+"}^0,"alert_key","$1","pod","(.+?)(-[b-df-hj-np-tv-z2-9]{6,10}-\\w{5})?"))or ignoring(alert_key)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms]),"alert_key","\t","alert_key","alert_id","job","instance","alert_subject"),"alert_key","$1\t$2$3\t$4","alert_key","(?s)(.*?)\t(?:(.*)\t.*\t.*\t|.*\t(?:(.+\t.*)|\t.*)\t(.+))"),"alert_key","$1$2","alert_key","([^\t]+\t.*?[/\t])(?:[0-9.]+|\\[.*?\\])(:\\d+.*)"),"alert_key","$1$2","alert_key","(.*?):(?:19134|19193|9090|9093|9100|9633)([/\t].*)")
         labels: {}
         record: gjallarhorn:fault
       - expr: |-
-          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id) gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject) gjallarhorn:current)
-          or ignoring(alert_id) last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id) topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(job,instance) node_uname_info unless on(alertname,severity,alert_id) gjallarhorn:current)
-          or on(alertname,severity,alert_key) topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id) gjallarhorn:current)
-          or on(alertname,severity,alert_key) label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])unless on() last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="removed"}[1ms])
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on() up unless on(job,instance) up,"alert_state","removed","",""),
-          "alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
+          label_replace(label_replace(last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:current unless(gjallarhorn:fault{alert_subject!=""}and on(alertname,severity,alert_id)gjallarhorn:current{alert_subject!=""}unless on(alertname,severity,alert_id,alert_subject)gjallarhorn:current)
+          or ignoring(alert_id)last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])*on(alertname,severity,alert_key)group_left(alert_id)topk by(alertname,severity,alert_key)(1,gjallarhorn:current^0)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])and on(job,instance)node_uname_info unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])unless on(alertname,severity,alert_id)gjallarhorn:current)or on(alertname,severity,alert_key)label_join(topk by(alertname,severity,alert_key)(1,last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])),"alert_id","/","alert_id","alert_subject")or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=~"open|clearing"}[1ms])unless on()(last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state=""}[1ms])unless on()last_over_time(gjallarhorn:fault{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms]))or on(alertname,severity,alert_id)last_over_time(gjallarhorn:check{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="removed"}[1ms])or on(alertname,severity,alert_id)label_replace(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",job!~"|gjallarhorn-exporter-backup",instance!=""}and on()up unless on(job,instance)up,"alert_state","removed","",""),"alert_state","fault","alert_state",""),"alert_state","healthy","alert_state","open")
         labels: {}
         record: gjallarhorn:alert:observed
       - expr: |-
-          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance) up
-          or on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time() - 86400
+          last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()and on(job,instance)up
+          or on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])^0*time()-86400
         labels: {}
         record: gjallarhorn:labels
       - expr: |-
-          (time() - gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]) + 1 or vector(150)))and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
-          or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))) + ignoring(alert_group,alert_id)group_left()(time() - ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id) gjallarhorn:alert:open
-          or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
+          (time()-gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} <= scalar(max(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h])+1 or vector(150)))and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])or 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})
+          +on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(gjallarhorn:current{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"})or on(alertname,severity,alert_id)(0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+on(alertname,severity,alert_id)group_left()max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:lasted{alertname=~"BackupDamaged|BackupVerifyFailed",alert_group=~".*optional"}[1h]))or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))+ignoring(alert_group,alert_id)group_left()(time()-ALERTS_FOR_STATE{alert_group="",alert_id=""})or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key,alert_subject)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms]))))unless ignoring(alert_id)gjallarhorn:alert:open or on(alertname,severity,alert_id) 0*group without(alert_state,alert_key)(topk by(alertname,severity,alert_id)(1,last_over_time(gjallarhorn:alert:observed{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)",alert_state="fault"}[1ms])))
         labels: {}
         record: gjallarhorn:alert:lasted
-      - expr: |-
-          (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + on(alertname,severity,alert_id)group_left() max by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and gjallarhorn:alert:lasted)
-          unless on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
+      - expr: (0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+on(alertname,severity,alert_id)group_left()max
+          by(alertname,severity,alert_id)(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms]))or
+          last_over_time(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1d])and
+          gjallarhorn:alert:lasted)unless on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms])
         labels: {}
         record: gjallarhorn:alert:value
       - expr: |-
-          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")
-          or on(alertname,severity,alert_id) label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id) gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")
-          or on(alertname,severity,alert_id) label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} < time() - 604800) + time(),"alert_state","expired","","")
-          or on(alertname,severity,alert_id) label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
+          label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="healthy"}[1ms]),"alert_state","healthy","","")
+          or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state=~"fault|clearing"}[1ms]),"alert_state","fault","","")or on(alertname,severity,alert_id)label_replace(0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="removed"}[1ms])and on(alertname,severity,alert_id)gjallarhorn:alert:observed{alert_state="removed"} offset 5m,"alert_state","removed","","")or on(alertname,severity,alert_id)label_replace(0*(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} < time()-604800)+time(),"alert_state","expired","","")or on(alertname,severity,alert_id)label_replace(gjallarhorn:alert:value{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"},"alert_state","no_data","","")
         labels: {}
         record: gjallarhorn:alert:state
       - expr: |-
-          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} + time()and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
-          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"} - 1 and on(alertname,severity,alert_id) last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])
-          or on(alertname,severity,alert_id) gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
+          0*gjallarhorn:alert:lasted{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}+time()and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])
+          or on(alertname,severity,alert_id) 0*gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}-1 and on(alertname,severity,alert_id)last_over_time(gjallarhorn:alert:state{alert_state=~"healthy|removed|expired"}[1ms])or on(alertname,severity,alert_id)gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}
         labels: {}
         record: gjallarhorn:alert:last_seen
       - expr: vector(time())
         labels:
           alert_group: gjallarhorn-zfs
         record: gjallarhorn:alert:evaluated
-      - expr: |-
-          label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))
-          *on(alertname,severity,alert_id)group_left(seen) topk by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or on(alertname,severity,alert_id) count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}))^0)
-          *on()group_left(interval) topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval $1","interval","(.*)")^0 or on() vector(1)),
-          "format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),
-          "format",",","alert_state","seen","alertname","severity","format","interval"),
-          "format","$1 %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),
-          "format","$1\nno data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
+      - expr: label_replace(label_replace(label_replace(label_join(label_replace(label_replace(floor(time()*group
+          by(alertname,severity,alert_id,alert_state)(last_over_time(gjallarhorn:alert:state{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}[1ms])))*on(alertname,severity,alert_id)group_left(seen)topk
+          by(alertname,severity,alert_id)(1,label_replace(last_over_time(gjallarhorn:alert:observed{alert_state="fault"}[1ms])^0,"seen","%.0[1]f","","")or
+          on(alertname,severity,alert_id)count_values by(alertname,severity,alert_id)("seen",floor(gjallarhorn:alert:open{alert_group=~"gjallarhorn-(backup|backup-coverage|datasets|smart|zfs-io|zfs)"}))^0)*on()group_left(interval)topk(1,label_replace(count_values("interval",ceil(idelta(gjallarhorn:alert:evaluated{alert_group="gjallarhorn-zfs"}[3h]))),"interval","\ninterval
+          $1","interval","(.*)")^0 or on()vector(1)),"format","%[2]q","",""),"format","%[2]s","alert_id","[^[:cntrl:]]*"),"format",",","alert_state","seen","alertname","severity","format","interval"),"format","$1
+          %.0f $2 $3/$4/$5$6","format","(?s)(.*),(.*),(.*),(.*),(.*),(.*)"),"format","$1\nno
+          data since %[3]s","format","(?s)(no_data .*)"),"since","0$1","seen","(\\d*).*")
         labels: {}
         record: gjallarhorn:evidence
       - alert: BackupOverdue
@@ -3018,7 +2827,7 @@ spec:
           condition: backup_deadline_timestamp_seconds < time()
           description: |-
             {{$too_small:=query (printf `backup_last_attempt_timestamp_seconds{instance=%q,target=%q,item=%q} > backup_last_success_timestamp_seconds and ignoring (result) backup_last_result{instance=%q,target=%q,item=%q,result=~"ok|warning"} == 1` $labels.instance $labels.target $labels.item $labels.instance $labels.target $labels.item) -}}
-            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+            {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}If the data is lost now, everything since the last good backup is lost with it.{{if $too_small}} Newer backups were made, but hold almost nothing and do not count.{{else if and (eq $kind "restic") $labels.item}} If restic does run: a new host name in each run needs `group-by: paths`, and `--skip-if-unchanged` leaves no snapshot.{{end}}{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupOverdue",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3026,7 +2835,7 @@ spec:
             "$1…" .}}, {{end}}overdue backup alert cleared'
           runbook_url: /runbooks/BackupOverdue
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
             {{$labels.target}}: no good backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} for {{template "span" $value}}{{range query (printf `last_over_time(backup_expected_interval_seconds{instance=%q,target=%q,item=%q}[1h])` $labels.instance $labels.target $labels.item)}}, due every {{template "span" .Value}}{{end}}{{with query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}} ({{(first .).Labels.kind}}){{end}}
         expr: gjallarhorn:alert:value{alertname="BackupOverdue"} and gjallarhorn:alert:lasted
           >= 3600
@@ -3050,7 +2859,7 @@ spec:
             "$1…" .}}, {{end}}missing backup alert cleared'
           runbook_url: /runbooks/BackupNeverSucceeded
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
             {{$kind:=""}}{{range query (printf `last_over_time(backup_target_info{instance=%q,target=%q}[1h])` $labels.instance $labels.target)}}{{$kind = .Labels.kind}}{{end}}{{$labels.target}}: {{if eq $kind "zfs"}}no snapshot{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}}, expected for {{template "span" $value}}. Does the job include it?{{else}}{{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}never succeeded since it was set up {{template "span" $value}} ago. Start it by hand{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupNeverSucceeded"} and gjallarhorn:alert:lasted
           >= 3600
@@ -3074,7 +2883,7 @@ spec:
           runbook_url: /runbooks/BackupEmpty
           summary: |-
             {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
-            {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual | first | value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{. | first | value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
+            {{$usual:=query (printf `last_over_time(backup_usual_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} is EMPTY ({{if and $usual (not $files)}}0 files, usually {{$usual|first|value | printf "%.0f"}}{{else}}{{with query (printf `last_over_time(backup_usual_size_bytes{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item)}}0 bytes, usually {{.|first|value | humanize1024}}B{{else}}{{if $files}}0 bytes{{else}}nothing in it{{end}}{{end}}{{end}}). {{if $files}}Did a dump fail?{{else}}Is its folder mounted?{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupEmpty"}
         labels:
           alert_group: ""
@@ -3086,7 +2895,7 @@ spec:
           condition: backup_last_result{result=~"partial|failed"} == 1
           description: |-
             {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end -}}
-            {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
+            {{if eq $result "failed"}}Nothing can be restored from the newest backup.{{else}}Some files or volumes are missing in the newest backup.{{end}} Older ones are not affected.{{with query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part"}} Failed volumes:{{range .}} {{.Labels.part}}{{end}}{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupIncomplete",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3094,8 +2903,8 @@ spec:
             "$1…" .}}, {{end}}incomplete backup alert cleared'
           runbook_url: /runbooks/BackupIncomplete
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item) | sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{else}}. Read the log of its job{{end}}{{end}}
+            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$result:=$labels.result}}{{range query (printf `backup_last_result{instance=%q,target=%q,item=%q,result=~"partial|failed"} == 1` $labels.instance $labels.target $labels.item)}}{{$result = .Labels.result}}{{end}}{{$labels.target}}: last backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} {{with and (ne $result "failed") (query (printf `backup_part_failed{instance=%q,target=%q,item=%q}` $labels.instance $labels.target $labels.item)|sortByLabel "part")}}lacks {{reReplaceAll "^.{3,}(.{28})$" "…$1" (first .).Labels.part}}{{if gt (len .) 1}} and more{{end}}. Read its log{{else}}{{if eq $result "failed"}}failed{{else}}is incomplete{{end}}{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{else}}. Read the log of its job{{end}}{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupIncomplete"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -3228,7 +3037,7 @@ spec:
             "$1…" .}}, {{end}}paused backup alert cleared'
           runbook_url: /runbooks/BackupPaused
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
             {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is still paused, a backup was due {{template "span" $value}} ago. Resume it
         expr: gjallarhorn:alert:value{alertname="BackupPaused"}
         labels:
@@ -3249,8 +3058,8 @@ spec:
             "$1…" .}}, {{end}}forgotten backup alert cleared'
           runbook_url: /runbooks/BackupForgotten
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value) | first | value)}} old{{else}}it never had a good backup{{end}}
+            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}} {{end}}is no longer watched, {{if gt $value 0.0}}its last backup is {{template "span" (query (printf "vector(time() - %f)" $value)|first|value)}} old{{else}}it never had a good backup{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupForgotten"}
         labels:
           alert_group: ""
@@ -3296,8 +3105,8 @@ spec:
             "$1…" .}}, {{end}}lost backup alert cleared'
           runbook_url: /runbooks/BackupLost
           summary: |-
-            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .) | first | value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
-            {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (. | first | value)}} old{{end}}
+            {{define "span"}}{{query (printf "floor(vector(%f) / 60 < 120 or vector(%f) / 3600 < 72 or vector(%f) / 86400)" . . .)|first|value}} {{if lt . 7200.0}}min{{else if lt . 259200.0}}h{{else}}days{{end}}{{end -}}
+            {{$labels.target}}: newest backup{{with $labels.item}} of {{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}{{end}} was deleted{{with query (printf `time() - (last_over_time(backup_last_success_timestamp_seconds{instance=%q,target=%q,item=%q}[1h]) > 0)` $labels.instance $labels.target $labels.item)}}, the last good one is {{template "span" (.|first|value)}} old{{end}}
         expr: gjallarhorn:alert:value{alertname="BackupLost",severity="warning"} and gjallarhorn:alert:lasted
           >= 300
         labels:
@@ -3528,7 +3337,7 @@ spec:
         annotations:
           action: |-
             Load the key: `zfs load-key {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool) -}}
-            {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset" | first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
+            {{reReplaceAll "^(.* .*)$" "'$1'" (. | sortByLabel "dataset"|first).Labels.encryption_root}}{{else}}DATASET{{end}}`. Then mount the datasets with `zfs mount -a`, and restart what uses them.
           condition: max by (job, instance, pool) (zfs_pool_unusable_datasets{reason="locked"})
             > 0 and on (job, instance, pool) zfs_pool_expected
           description: Encrypted data on {{$labels.pool}} could be used before the last
@@ -3542,7 +3351,7 @@ spec:
           runbook_url: /runbooks/ZfsDatasetLocked
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
+            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="locked"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets locked since the boot, such as {{$first}}{{else}}{{$first}} is locked since the boot{{end}}. Load the key
         expr: gjallarhorn:alert:value{alertname="ZfsDatasetLocked"} and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -3565,7 +3374,7 @@ spec:
           runbook_url: /runbooks/ZfsDatasetUnmounted
           summary: |-
             {{stripPort $labels.instance}}: {{$first:=printf "a dataset of %s" $labels.pool -}}
-            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset" | first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
+            {{with query (printf `zfs_dataset_unusable{instance=%q,pool=%q,reason="unmounted"}` $labels.instance $labels.pool)}}{{$first = (. | sortByLabel "dataset"|first).Labels.dataset | reReplaceAll "^.{2,}(.{27})$" "…$1"}}{{end}}{{if gt $value 1.0}}{{$value}} datasets not mounted since the boot, such as {{$first}}{{else}}{{$first}} is not mounted since the boot{{end}}. Mount {{if gt $value 1.0}}them{{else}}it{{end}}
         expr: gjallarhorn:alert:value{alertname="ZfsDatasetUnmounted"} and gjallarhorn:alert:lasted
           >= 900
         labels:
@@ -3635,7 +3444,7 @@ spec:
           runbook_url: /runbooks/SmartDiskFailing
           summary: |-
             {{stripPort $labels.instance}}: disk ({{$labels.name}}){{with $labels.pool}} in pool {{.}}{{end}} {{$problem:=""}}
-            {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (. | sortByLabel "problem" | first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
+            {{- with query (printf `smart_disk_problem{instance=%q,serial=%q,problem!="temperature"}` $labels.instance $labels.serial)}}{{$problem = (. | sortByLabel "problem"|first).Labels.problem}}{{end}}{{if eq $problem "read_only"}}has become read-only{{else if eq $problem "self_test"}}failed its self-test{{else if eq $problem "spare"}}has few spare blocks left{{else}}reports that it is failing{{end}}. Replace it
         expr: gjallarhorn:alert:value{alertname="SmartDiskFailing"}
         labels:
           alert_group: ""
@@ -3650,7 +3459,7 @@ spec:
             > 0
           description: |-
             The disk cannot read some sectors, or has counted new errors within three days
-            {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial) | sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
+            {{- range $place, $count:=query (printf `smart_disk_errors{instance=%q,serial=%q,kind!="cable"} > 0` $labels.instance $labels.serial)|sortByLabel "kind"}}{{if $place}},{{else}}. In all:{{end}} {{printf "%.0f" $count.Value}} {{$count.Labels.kind}}{{end}}.{{with query (printf `smart_disk_info{instance=%q,serial=%q,model!=""}` $labels.instance $labels.serial)}} Model: {{(first .).Labels.model}}.{{end}}{{range query (printf `sum(zfs_vdev_errors_total{instance=%q,pool=%q,vdev=%q,type=~"read|write|checksum"})` $labels.instance $labels.pool $labels.vdev)}} ZFS has counted {{printf "%.0f" .Value}} {{if eq .Value 1.0}}error{{else}}errors{{end}} on it.{{end}}
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SmartErrorsGrowing",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'

@@ -254,13 +254,23 @@ fn hastened(line: &str, pace: Pace) -> String {
         let rest = words[at].trim_start_matches(char::is_alphanumeric);
         let is_recorded = series.contains("gjallarhorn:");
         let is_of_alert = is_recorded && (series.contains("{alertname") || series.ends_with(":lasted"));
+        let ends_clause = match words.get(at + 1) {
+            Some(next) => rest.is_empty() && (next == "and" || next.starts_with("unless")),
+            None => rest.chars().all(|letter| letter == ')'),
+        };
         words[at] = match words[at][..words[at].len() - rest.len()].parse() {
             // The seconds of an alert's `for` and `clears_after`.
             Ok(seconds) if is_of_alert && [">=", "<"].contains(&operator) => {
                 format!("{}{rest}", pace.seconds(seconds))
             }
             // A count shows health if there is data from the beginning of its window.
-            _ if operator == "offset" && !is_recorded && at + 1 == words.len() => format!("10s{rest}"),
+            _ if operator == "offset"
+                && !is_recorded
+                && at + 1 == words.len()
+                && rest.chars().all(|end| end == ')') =>
+            {
+                format!("10s{rest}")
+            }
             _ => continue,
         };
     }
