@@ -255,7 +255,11 @@ fn hastened(line: &str, pace: Pace) -> String {
         let is_recorded = series.contains("gjallarhorn:");
         let is_of_alert = is_recorded && (series.contains("{alertname") || series.ends_with(":lasted"));
         let ends_clause = match words.get(at + 1) {
-            Some(next) => rest.is_empty() && (next == "and" || next.starts_with("unless")),
+            Some(next) => {
+                rest.is_empty()
+                    && ["and", "unless"].iter().any(|word| next.starts_with(word))
+                    && series.starts_with("on(")
+            }
             None => rest.chars().all(|letter| letter == ')'),
         };
         words[at] = match words[at][..words[at].len() - rest.len()].parse() {
@@ -264,11 +268,7 @@ fn hastened(line: &str, pace: Pace) -> String {
                 format!("{}{rest}", pace.seconds(seconds))
             }
             // A count shows health if there is data from the beginning of its window.
-            _ if operator == "offset"
-                && !is_recorded
-                && at + 1 == words.len()
-                && rest.chars().all(|end| end == ')') =>
-            {
+            _ if operator == "offset" && !is_recorded && ends_clause => {
                 format!("10s{rest}")
             }
             _ => continue,
