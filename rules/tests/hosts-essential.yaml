@@ -23,10 +23,10 @@ tests:
               <<: &host_disk_full
                 over: "pi-2: full disk alert cleared"
                 action: >-
-                  Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe to shorten:
+                  Find what is large: `sudo du -xh "/" | sort -h | tail -20`. Logs are safe to shorten:
                   `sudo journalctl --vacuum-size=200M`.
                 description: >-
-                  Databases and logs cannot write to a full disk (/dev/mmcblk0p2). MicroK8s stops pods
+                  Databases and logs cannot write to a full disk. MicroK8s stops pods
                   when less than 1 GiB is free.
                 condition: '(node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 * 2^30 and 100 * gjallarhorn:term:free_part < 10'
                 runbook_url: "/runbooks/HostDiskFull"

@@ -79,10 +79,11 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: full disk alert cleared
           action: >-
-            Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
-          description: >-
             ${current_labels}
-            Databases and logs cannot write to a full disk ({{ $labels.device }}). MicroK8s stops pods when less than 1 GiB is free.
+            Find what is large: `sudo du -xh {{ or $labels.alert_subject "/" | printf "%q" }} | sort -h | tail -20`. Logs are safe to shorten:
+            `sudo journalctl --vacuum-size=200M`.
+          description: >-
+            Databases and logs cannot write to a full disk. MicroK8s stops pods when less than 1 GiB is free.
           runbook_url: /runbooks/HostDiskFull
 
       - alert: HostDiskReadOnly

@@ -59,14 +59,13 @@ pub(super) async fn remarks(api: &Api, loaded: &Loaded) -> Vec<Remark> {
     };
     let remark = |((needs, hosts), alerts): ((Needs, Vec<String>), Vec<&str>)| {
         let what = format!("no data from {} for {}", listed(hosts.iter().map(String::as_str)), alerts.join(", "));
-        match needs {
-            Needs::HostRole => Verdict::Doubtful.because(format!(
-                "{what}. Upgrade the exporter there, and run it with the role `host`. `gjallarhorn-exporter explain host` shows what it reads"
-            )),
-            Needs::NodeExporter => Verdict::NotChecked.because(format!(
-                "{what}. If you want these alerts, install node_exporter there, and run `setup` with those hosts again"
-            )),
-        }
+        let advice = match needs {
+            Needs::HostRole => "Upgrade the exporter there, and run it with the role `host`",
+            Needs::NodeExporter => {
+                "Install node_exporter there and have it scraped (`setup HOST`), or set these alerts to `off`"
+            }
+        };
+        Verdict::Doubtful.because(format!("{what}. {advice}"))
     };
     lacking.into_iter().map(remark).collect()
 }

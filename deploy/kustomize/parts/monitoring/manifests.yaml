@@ -903,13 +903,13 @@ spec:
         record: gjallarhorn:evidence
       - alert: HostDiskFull
         annotations:
-          action: 'Find what is large: `sudo du -xh / | sort -h | tail -20`. Logs are safe
-            to shorten: `sudo journalctl --vacuum-size=200M`.'
+          action: |-
+            {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
+            Find what is large: `sudo du -xh {{or $labels.alert_subject "/" | printf "%q"}} | sort -h | tail -20`. Logs are safe to shorten: `sudo journalctl --vacuum-size=200M`.
           condition: (node_filesystem_avail_bytes or host_filesystem_avail_bytes) < 2 *
             2^30 and 100 * gjallarhorn:term:free_part < 10
-          description: |-
-            {{range printf `gjallarhorn:current{alertname="HostDiskFull",alert_id=%q}` $labels.alert_id|query}}{{$labels = .Labels}}{{end -}}
-            Databases and logs cannot write to a full disk ({{$labels.device}}). MicroK8s stops pods when less than 1 GiB is free.
+          description: Databases and logs cannot write to a full disk. MicroK8s stops pods
+            when less than 1 GiB is free.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="HostDiskFull",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'

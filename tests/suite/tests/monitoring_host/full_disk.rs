@@ -22,6 +22,7 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
     for verb in ["check", "alerts"] {
         let said = home.says(&format!("gjallarhorn-router {verb}"), 0, &["no data from pi-2, pi-3 for HostTooHot"])?;
         ensure!(!said.contains("for HostDiskFull"), "every host has the host role");
+        ensure!(!said.contains("not checked"), "alerts arrive without node_exporter too");
     }
 
     home.hosts.iter().try_for_each(|host| host.shell(FILL).map(drop))?;
@@ -31,6 +32,10 @@ fn each_full_disk_rings_once_with_and_without_node_exporter() -> Result<()> {
         home.discord.messages().into_iter().filter(is_it).count()
     };
     NAMES.iter().try_for_each(|name| home.phone(&["🔴", name, "left on the system disk"]))?;
+    ensure!(
+        home.discord.messages().iter().any(|one| one.everything().contains("du -xh \"/var/data\"")),
+        "the wrong disk"
+    );
     home.until(&query("ALERTS{alertname=\"HostDiskReadOnly\"}"), |all| all.contains("/srv/films"))?;
     home.says(&query("count(ALERTS{alertname=\"HostDiskFull\"})"), 0, &["=> 4 "])?;
     home.says("curl -s pi-2:19134/explain/host", 0, &["HAS BECOME READ-ONLY"])?;

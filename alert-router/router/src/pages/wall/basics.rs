@@ -75,7 +75,7 @@ impl Basics {
         let words = |name: &str, value: f64| match name {
             _ if !value.is_finite() => format!("{name} unknown"),
             "load" => format!("load {value:.1}"),
-            "network" => format!("{:.1}\u{a0}MB/s", value / 1e6),
+            "network" => format!("net {:.0}\u{a0}MB/s", value / 1e6),
             _ => format!("{name} {:.0}\u{a0}%", value * 100.0),
         };
         NUMBERS.iter().filter_map(|(name, ..)| Some(words(name, *numbers.get(*name)?))).collect()

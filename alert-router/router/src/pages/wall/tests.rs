@@ -381,12 +381,12 @@ async fn numbers_are_shared_and_unknown_after_a_failure() {
 fn a_host_shows_its_basics_and_is_not_green_without_its_disk() {
     for (disk, words, state) in [("0.452", "disk 45\u{a0}%", State::Ok), ("NaN", "disk unknown", State::Unknown)] {
         let mut responses = recorded(&[]);
-        let numbers = [("disk", disk), ("RAM", "0.3"), ("load", "1.26"), ("network", "2500000")];
+        let numbers = [("disk", disk), ("RAM", "0.3"), ("load", "1.26"), ("network", "2600000")];
         let series = numbers
             .map(|(name, value)| json!({"metric": {"instance": "pi-2:19134", "number": name}, "value": [0, value]}));
         responses[queries().len() - 2] = serde_json::from_value(json!(series)).unwrap();
         let tile = tiles(&responses).0.into_iter().find(|tile| tile.name == "pi-2").unwrap();
-        assert_eq!(details(&responses).basics.words(&tile), [words, "RAM 30\u{a0}%", "load 1.3", "2.5\u{a0}MB/s"]);
+        assert_eq!(details(&responses).basics.words(&tile), [words, "RAM 30\u{a0}%", "load 1.3", "net 3\u{a0}MB/s"]);
         assert_eq!(tile.state, state);
     }
 }
