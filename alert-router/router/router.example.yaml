@@ -52,6 +52,12 @@ discord:
         users: []
     # thread_id: 123456789012345678
 
+# 👀 on a Discord message means "I'm on it", and 🔕 silences it for a day. Whoever can react can then mute alerts.
+reactions: true
+
+# These Discord and mail targets get a silent report every Sunday.
+weekly_report: [phone]
+
 mail:
   server:
     host: mail.example.org
@@ -141,6 +147,8 @@ partner:
 #   max_body: 16MiB
 # senders: {}
 # discord: {}
+# reactions: false
+# weekly_report: []
 # ntfy: {}
 # slack: {}
 # telegram: {}

@@ -1,10 +1,11 @@
-//! The responses of Slack and Telegram, with each kind of status, and those of Prometheus for a graph.
+//! The responses of Slack and Telegram, with each kind of status, a message of Discord, and those of Prometheus for a graph.
 
 #![no_main]
 
 use gjallarhorn_engine::Outcome;
 use gjallarhorn_router::api::prometheus::{self, Range};
 use gjallarhorn_router::journal::rows::outcome_words;
+use gjallarhorn_router::targets::discord::reactions::ReadMessage;
 use gjallarhorn_router::targets::slack::response::{self as slack, MessageId};
 use gjallarhorn_router::targets::telegram::response::{self as telegram, Reply};
 
@@ -31,6 +32,7 @@ libfuzzer_sys::fuzz_target!(|body: &[u8]| {
             Reply::Failed(failure) => check(&failure),
         }
     }
+    drop(ReadMessage::parse(body));
     for series in prometheus::read::<Range>(body).unwrap_or_default() {
         let values = series.at_steps(1000, 60, 4);
         assert!(values.len() == 5 && values.iter().flatten().all(|value| value.is_finite()));

@@ -14,6 +14,7 @@ use crate::notification::Notification;
 use crate::partner::{self, PartnerReport, PartnerView};
 use crate::plan::{self, Next};
 use crate::policy::Policy;
+use crate::reaction::{NewReaction, OpenMessage, ReactionChange, ReactionSilence};
 use crate::render::{self, Draft, FiringGroup, GraphSubject, GroupDetails};
 use crate::scrape::{Scrape, ScrapeQuestion};
 use crate::state::{Group, RestoreError, State, TrackedAlert};
@@ -230,6 +231,43 @@ impl Engine {
     pub fn scraped(answers: &[(ScrapeQuestion, Scrape)]) -> Option<Event> {
         let scrapes: Vec<_> = answers.iter().filter_map(|(question, answer)| question.change(*answer)).collect();
         (!scrapes.is_empty()).then(|| Event::Learned { learned: Box::new(Learned { scrapes, ..Learned::default() }) })
+    }
+
+    /// The event that says of which targets the reactions are read from now on; `None` if that is known. Apply it at each start.
+    pub fn read_reactions(&self, targets: Vec<TargetName>) -> Option<Event> {
+        let has_changed = self.state.reaction_targets != targets;
+        let learned = Learned { reaction_targets: Some(targets), ..Learned::default() };
+        has_changed.then(|| Event::Learned { learned: Box::new(learned) })
+    }
+
+    /// Up to `most` messages whose reactions should be read, the most important first.
+    pub fn open_messages(&self, target: &TargetName, most: usize) -> Vec<OpenMessage> {
+        self.state.open_messages(target, most)
+    }
+
+    /// The silences to make in Alertmanager for a reaction. All have the same end.
+    pub fn silences_for(&self, reaction: &NewReaction, now: Timestamp) -> Vec<ReactionSilence> {
+        self.state.silences_for(reaction, now)
+    }
+
+    /// The id of a message, and its silences to end: the reaction was taken back, or their alerts have ended.
+    pub fn spent_silences(&self, target: &TargetName, now: Timestamp) -> Option<(String, Vec<ReactionSilence>)> {
+        self.state.spent_silences(target, now)
+    }
+
+    /// The event for a change of a message's reactions.
+    pub fn reacted(change: ReactionChange) -> Event {
+        Event::Learned { learned: Box::new(Learned { reaction: Some(change), ..Learned::default() }) }
+    }
+
+    /// The day for which a target last got the weekly report.
+    pub fn last_weekly_report(&self, target: &TargetName) -> Option<&str> {
+        self.state.weekly_reports.get(target).map(String::as_str)
+    }
+
+    /// The event that says that a target has got the weekly report for a day.
+    pub fn weekly_report_sent(target: TargetName, day: String) -> Event {
+        Event::Learned { learned: Box::new(Learned { weekly_report: Some((target, day)), ..Learned::default() }) }
     }
 
     /// When an [`Event::Clock`] will change something; `None` if there is no timer.

@@ -133,9 +133,9 @@ pub enum Event {
         reason: String,
     },
     /// The partner has sent notifications, or knows of an end or of what a person has done. Or Prometheus has said whether scrape targets
-    /// are up.
+    /// are up, a person has reacted to a message, or the weekly report was sent.
     Learned {
-        /// What [`crate::Engine::learn`], [`crate::Engine::ask_prometheus`] or [`crate::Engine::scraped`] returned.
+        /// Only the engine makes this, for example in [`crate::Engine::learn`].
         learned: Box<Learned>,
     },
     /// A timer has expired; see [`crate::Engine::wake_at`].

@@ -1,5 +1,5 @@
-//! What a router has learned from its partner or from Prometheus. Only what changes its own state is an event, so the journal holds no copy of the
-//! partner's. Times are by the own clock, unless they are said to be the sender's.
+//! What a router has learned from its partner, Prometheus or a target. Only what changes its own state is an event, so the
+//! journal holds no copy of the partner's. Times are by the own clock, unless they are said to be the sender's.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,6 +7,7 @@ use crate::ending::Ending;
 use crate::names::{AlertRef, GroupId, TargetName};
 use crate::notification::MainMessage;
 use crate::policy::Severity;
+use crate::reaction::{ReactionChange, WatchedMessage};
 use crate::scrape::Scrape;
 use crate::time::Timestamp;
 
@@ -25,6 +26,17 @@ pub struct Learned {
     /// Its answers that differ from the last ones.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) scrapes: Vec<(AlertRef, Scrape)>,
+    /// The targets whose reactions are read from now on.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) reaction_targets: Option<Vec<TargetName>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) reaction: Option<ReactionChange>,
+    /// The partner's messages and their reactions.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) watched: Vec<(GroupId, WatchedMessage)>,
+    /// A target has got the weekly report for this day.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) weekly_report: Option<(TargetName, String)>,
 }
 
 /// A group as it was when it was compared.

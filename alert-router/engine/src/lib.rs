@@ -102,6 +102,7 @@ mod partner;
 pub mod plan;
 pub mod policy;
 mod preview;
+mod reaction;
 pub mod render;
 mod scrape;
 mod state;
@@ -126,6 +127,8 @@ pub use policy::{
     PartnerRole, Policy, QuietHours, Reminders, Route, RouteMatch, Severity, Target,
 };
 pub use preview::{Preview, preview};
+pub use reaction::{NewReaction, OpenMessage, Reaction, ReactionChange, ReactionSilence};
+pub use render::report::Report;
 pub use render::{
     AlertDetails, Attachment, ChatMessage, DiscordMessage, Draft, Embed, Field, FiringGroup, GraphSubject,
     GroupDetails, Importance, Link, MailMessage, PushMessage, Span,

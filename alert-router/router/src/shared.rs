@@ -37,6 +37,8 @@ pub struct Shared {
     journal: Mutex<JournalState>,
     /// What the pages show of the configuration.
     site: Mutex<SiteSettings>,
+    /// The targets of the weekly report. A reload can change them.
+    weekly_report: Mutex<Vec<TargetName>>,
     /// How often the engine has changed since the start.
     changes: AtomicU64,
     /// Locked before the engine.
@@ -81,8 +83,20 @@ impl Shared {
         let (changed, _) = watch::channel(0);
         let (engine, previews, journal) = (Mutex::new(engine), Messages::default(), Mutex::default());
         let arrivals = Arrivals::new(Instant::now());
-        let (site, changes, partner) = Default::default();
-        Arc::new(Shared { engine, changed, clock, metrics, previews, arrivals, journal, site, changes, partner })
+        let (site, weekly_report, changes, partner) = Default::default();
+        Arc::new(Shared {
+            engine,
+            changed,
+            clock,
+            metrics,
+            previews,
+            arrivals,
+            journal,
+            site,
+            weekly_report,
+            changes,
+            partner,
+        })
     }
 
     /// What is seen of the partner.
@@ -134,6 +148,21 @@ impl Shared {
         let partner = self.partner();
         let view = partner.asked_at.is_some_and(|at| at.elapsed() < FRESH).then_some(&partner.view);
         self.engine().next_beside(target, self.clock.now(), combine, view)
+    }
+
+    /// Whether this router should use a target now for something other than notifications. A standby leaves that to the primary.
+    pub(crate) fn may_use(&self, target: &TargetName) -> bool {
+        let is_due = matches!(self.next(target, false), Next::Notification(_));
+        let (partner, engine) = (self.partner(), self.engine());
+        let is_busy = is_due || engine.in_flight().iter().any(|attempt| attempt.target == *target);
+        let must_ask_first = engine.policy().is_pair() && partner.asked_at.is_none_or(|at| at.elapsed() >= FRESH);
+        let is_left_to_primary = engine.policy().is_standby() && partner.view.reaches(target);
+        !(is_busy || must_ask_first || is_left_to_primary)
+    }
+
+    /// The targets of the weekly report.
+    pub(crate) fn weekly_report(&self) -> MutexGuard<'_, Vec<TargetName>> {
+        self.weekly_report.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// What a notification says.

@@ -115,7 +115,7 @@ fn a_person_holds_the_messages_about_a_host_with_a_button() -> Result<()> {
 }
 
 /// A critical alert about the host odin.
-fn alert(pool: &str) -> Value {
+pub(crate) fn alert(pool: &str) -> Value {
     json!({
         "status": "firing", "startsAt": "2026-12-01T02:00:00Z",
         "labels": {"alertname": "PoolDegraded", "instance": "odin", "severity": "critical", "pool": pool},
@@ -123,7 +123,7 @@ fn alert(pool: &str) -> Value {
     })
 }
 
-fn webhook() -> Value {
+pub(crate) fn webhook() -> Value {
     json!({"version": "4", "groupKey": "odin", "status": "firing", "receiver": "router", "alerts": [alert("tank")]})
 }
 

@@ -142,7 +142,7 @@ pub(crate) fn packages_in(folder: &Path, architecture: &str) -> Result<Vec<PathB
     Ok(found.lines().map(|name| folder.join(name)).collect())
 }
 
-/// Installs four hosts with the commands of README.md, and takes the answers that they suggest. The first host monitors the others and
+/// Installs four hosts with the commands of README.md, turns reactions on, and takes the other suggested answers. The first host monitors the others and
 /// sends to this Discord webhook. Returns its screen.
 pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<String> {
     let blocks = readme_blocks()?;
@@ -154,8 +154,15 @@ pub(crate) fn follow_the_readme(hosts: &[Debian], webhook_url: &str) -> Result<S
         types(host, &others[1], &[("this one? [y/N]", "")])?;
     }
     types(&hosts[0], &first[0], &[])?;
-    let answers =
-        [("URL, token or address", webhook_url), ("with apt? [Y/n]", ""), ("services? [Y/n]", ""), ("ring? [Y/n]", "")];
+    let mut answers = vec![
+        ("URL, token or address", webhook_url),
+        ("with apt? [Y/n]", ""),
+        ("services? [Y/n]", ""),
+        ("ring? [Y/n]", ""),
+    ];
+    if !types(&hosts[0], "gjallarhorn-router --version", &[])?.contains(" 0.2.0") {
+        answers.insert(1, ("reactions on? [y/N]", "y"));
+    }
     let screen = types(&hosts[0], &first[1], &answers)?;
     ensure!(screen.matches("]: ").count() == answers.len(), "it asked more");
     ensure!(

@@ -102,6 +102,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
     terminal.answer("URL of Alertmanager, such as http://odin:9093 [none]: ", "")?;
     terminal.answer("your phone reaches this router", "http://pi.lan:19193")?;
     terminal.answer("URL for these requests", "")?;
+    terminal.answer("Turn reactions on? [y/N]: ", "y")?;
     terminal.answer("Change them? [Y/n]: ", "")?;
     terminal.answer("Did your phone ring? [Y/n]: ", "n")?;
     let (status, screen) = terminal.end()?;
@@ -129,6 +130,7 @@ fn a_conversation_ends_with_three_messages_on_each_target() -> Result<()> {
         let metadata = std::fs::metadata(etc.path(&name))?;
         assert_eq!((metadata.uid(), metadata.permissions().mode() & 0o777), (0, 0o640), "{name}");
     }
+    assert!(etc.read("router.yaml")?.ends_with("\nreactions: true\n"));
     let written = "listen: [\":19193\"]\nexternal_url: \"http://pi.lan:19193\"\nlogin: true\n";
     assert!(etc.read("router.yaml")?.contains(written), "{}", etc.read("router.yaml")?);
     Ok(())

@@ -86,7 +86,7 @@ impl Target {
     pub(crate) fn router(&self, folder: &std::path::Path) -> Result<Router> {
         let wiring = Wiring { settle: "0s", ..Wiring::default() };
         let mut router = Router::prepare(&match self {
-            Target::Discord(peer) => wiring.to_discord(peer),
+            Target::Discord(peer) => Wiring { further: "reactions: true\n".to_owned(), ..wiring }.to_discord(peer),
             Target::Mail(server) => Wiring { mail: Some((server.port(), None)), ..wiring },
             Target::Chat(chat) => Wiring { further: chat.configuration(folder)?, ..wiring },
         })?;

@@ -32,6 +32,7 @@ pub(super) struct Reading<'a> {
     /// Its Prometheus has a Watchdog alert.
     is_watched: bool,
     replica_id: Option<u64>,
+    follows_end: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -73,7 +74,8 @@ impl<'a> Reader<'a> {
             let is_over = ended.is_some_and(|ended| ended.is_over(sent));
             // After a restart a rule may fire once more, only to say that the alert is over.
             let is_healthy = Evidence::of(sent).is_some_and(|evidence| evidence.finding == Finding::Healthy);
-            return (!is_over && !is_healthy).then(|| self.read_new(sent));
+            let follows_end = self.heartbeats.are_shared && ended.is_some_and(|ended| ended.is_within_lookback(sent));
+            return (!is_over && !is_healthy).then(|| Reading { follows_end, ..self.read_new(sent) });
         };
         let verdict = match Evidence::of(sent) {
             Some(evidence) => self.by_evidence(sent, evidence, Some(known)),
@@ -99,6 +101,7 @@ impl<'a> Reader<'a> {
             verdict,
             is_watched: self.heartbeats.watch(known),
             replica_id: self.replica_id(sent),
+            follows_end: false,
         })
     }
 
@@ -114,7 +117,7 @@ impl<'a> Reader<'a> {
             Verdict::Lost => Cow::Owned(Alert { status: Status::Firing, ends_at: None, ..sent.clone() }),
             _ => Cow::Borrowed(sent),
         };
-        Reading { merged, sent, verdict, is_watched: true, replica_id: self.replica_id(sent) }
+        Reading { merged, sent, verdict, is_watched: true, replica_id: self.replica_id(sent), follows_end: false }
     }
 
     /// One id is one alert, whatever labels a replica has added to the target. Another cluster or site may have the same id.
@@ -199,6 +202,7 @@ impl Reading<'_> {
                 let certainty = alert.certainty_mut();
                 (certainty.id, certainty.evaluated) = (Some(evidence.id.into()), evidence.evaluated);
                 certainty.replica_id = self.replica_id;
+                certainty.follows_end |= self.follows_end;
             }
             // Its rule was replaced.
             None if alert.evidence_id().is_some() => {

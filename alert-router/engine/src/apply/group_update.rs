@@ -93,6 +93,7 @@ impl GroupUpdate<'_, '_> {
         group.peak_severity = Severity::Info;
         group.reminded_at = None;
         (group.acknowledged_at, group.suppression) = (None, None);
+        group.stop_watching();
         group.subject.clear();
         group.episode += 1;
         group.opened_at = self.context.at;

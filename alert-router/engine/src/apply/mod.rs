@@ -23,6 +23,7 @@ mod moved;
 mod outcome;
 mod own_alerts;
 mod partner;
+mod reaction;
 mod reminder;
 mod scrape;
 mod silence;
@@ -104,6 +105,8 @@ pub(crate) fn apply(
         Event::Learned { learned } => {
             state.learn(context, learned);
             state.learn_scrapes(context, learned);
+            state.learn_reactions(context, learned);
+            state.weekly_reports.extend(learned.weekly_report.clone());
         }
         Event::Clock => state.tick(context),
     }

@@ -114,7 +114,12 @@ impl State {
             let decision = context.log.record(DecisionKind::Delivered, reason);
             decision.group(&notified.group).target(target).alerts(notified.alerts.clone());
         }
+        let id = notification.edits.as_ref().or(message.as_ref().map(|message| &message.id));
+        let watched = id.filter(|_| self.takes_reactions(notification));
         self.update_groups(context.policy, notification, |group, notified| {
+            if let Some(id) = watched {
+                group.watch(notification, notified, id);
+            }
             group.record_delivery(context.at, notification, notified, message.clone());
             if is_heard {
                 group.heard_revision = group.heard_revision.max(notified.revision);

@@ -1,5 +1,7 @@
 //! Compares the partner's answer with the own state.
 
+use std::collections::BTreeMap;
+
 use super::report::KnownGroup;
 use super::told::{has_ended, told};
 use super::view::PartnerView;
@@ -8,7 +10,8 @@ use crate::learned::{Acknowledgement, End, GroupAt, Learned};
 use crate::names::GroupId;
 use crate::plan;
 use crate::policy::Policy;
-use crate::state::{Group, State, TrackedAlert};
+use crate::reaction::{FiringId, WatchedMessage};
+use crate::state::{Group, State, TrackedAlert, watched};
 use crate::time::Timestamp;
 
 /// What has to change here; `None` if nothing does.
@@ -21,6 +24,7 @@ pub(crate) fn learn(state: &State, policy: &Policy, view: &PartnerView) -> Optio
     for (id, group) in state.groups.iter().filter(|(_, group)| group.open) {
         for known in view.groups(id, group) {
             learned.acknowledged.extend(acknowledgement(group, known).map(|found| (at(id, group), found)));
+            learned.watched.extend(messages(group, known).into_iter().map(|found| (id.clone(), found)));
             learned.ended.extend(end(state, group, known).map(|found| (at(id, group), found)));
         }
     }
@@ -43,6 +47,40 @@ fn acknowledgement(group: &Group, known: &KnownGroup) -> Option<Acknowledgement>
             .is_some_and(|(starts_at, lasts)| lasts && (began_before || starts_at == alert.senders_start()))
     });
     (known.closed_at.is_none() && was_seen).then_some(theirs)
+}
+
+/// The partner's messages about the alerts that fire here, as far as they are new or have other reactions.
+fn messages(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
+    let mut all = group.watched.clone();
+    for theirs in &with_own_starts(group, known) {
+        let is_relevant = match group.watched.iter().find(|own| own.id == theirs.id) {
+            Some(own) => !own.is_over,
+            None => !theirs.is_over && group.firing().any(|alert| theirs.shown.contains(&alert.firing_id())),
+        };
+        if is_relevant {
+            watched::insert(&mut all, theirs);
+        }
+    }
+    all.retain(|message| !group.watched.contains(message));
+    all
+}
+
+/// The partner's messages. Two Prometheus give one firing different starts, so these are replaced if both routers edit the same message.
+fn with_own_starts(group: &Group, known: &KnownGroup) -> Vec<WatchedMessage> {
+    let mut messages = known.watched.clone();
+    if messages.iter().any(|message| group.revision_of(message).is_some()) {
+        let starts: BTreeMap<u64, Timestamp> = group.firing().map(TrackedAlert::firing_id).collect();
+        let own = |theirs @ (alert, _): &FiringId| match starts.get(alert) {
+            Some(start) if known.watched_firings.contains(theirs) => (*alert, *start),
+            _ => *theirs,
+        };
+        for message in &mut messages {
+            message.shown = message.shown.iter().map(own).collect();
+            message.acknowledged = message.acknowledged.iter().map(own).collect();
+            message.silences.iter_mut().for_each(|silence| silence.firing = own(&silence.firing));
+        }
+    }
+    messages
 }
 
 /// The end that this router has missed. Alertmanager sends it again, unless it was restarted meanwhile. The router's own alerts end

@@ -10,6 +10,7 @@ use crate::names::{GroupId, TargetName, hash};
 use crate::notification::{Digest, Kind, MainMessage};
 use crate::plan;
 use crate::policy::{PartnerRole, Policy, Severity};
+use crate::reaction::{Firings, WatchedMessage};
 use crate::state::history::alert_hash;
 use crate::state::{Group, State, TargetState, TrackedAlert};
 use crate::time::Timestamp;
@@ -50,6 +51,8 @@ pub(super) struct Knowledge {
     /// By [`group_key`].
     pub(super) groups: BTreeMap<String, Vec<KnownGroup>>,
     pub(super) maintenance: BTreeMap<String, MaintenanceOrder>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) weekly_reports: BTreeMap<TargetName, String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -63,6 +66,11 @@ pub(super) struct KnownGroup {
     pub(super) end: Option<End>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) acknowledgement: Option<Acknowledgement>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) watched: Vec<WatchedMessage>,
+    /// The alerts that fire, as those messages call them.
+    #[serde(skip_serializing_if = "Firings::is_empty")]
+    pub(super) watched_firings: Firings,
     /// An alert fires that is not in doubt.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub(super) sees_fault: bool,
@@ -135,11 +143,13 @@ fn knowledge(state: &State, policy: &Policy) -> Knowledge {
             closed_at: group.closed_at.filter(|_| !group.open),
             end: group.end.filter(|_| !group.open && !group.stale),
             acknowledgement: (version > 0).then_some(Acknowledgement { version, since }),
+            watched: group.watched.clone(),
+            watched_firings: if group.watched.is_empty() { Firings::new() } else { group.firings_at(group.revision) },
             sees_fault: group.open && group.firing().any(|alert| alert.doubt().is_none()),
             targets: targets.collect(),
         });
     }
-    Knowledge { groups, maintenance: state.partner.orders.clone() }
+    Knowledge { groups, maintenance: state.partner.orders.clone(), weekly_reports: state.weekly_reports.clone() }
 }
 
 /// Of a finished group only the history is left.

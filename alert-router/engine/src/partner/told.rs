@@ -9,6 +9,7 @@ use crate::names::TargetName;
 use crate::notification::{Digest, Kind, MainMessage};
 use crate::plan::Candidate;
 use crate::policy::Policy;
+use crate::state::certainty::{Ending, Reason};
 use crate::state::history::alert_hash;
 use crate::state::{DeliveryState, Group, TrackedAlert};
 use crate::time::Timestamp;
@@ -44,6 +45,14 @@ pub(super) fn told(
 /// Whether the partner's episode, which is over, contained this firing.
 pub(super) fn has_ended(known: &KnownGroup, group: &Group, alert: &TrackedAlert) -> bool {
     let (Some(closed_at), Some((starts_at, _))) = (known.closed_at, known.firing_of(alert)) else { return false };
+    // The Prometheus of a machine that returns may send its old alert before its router has asked the partner.
+    if let (Some(doubt), Some(end)) = (alert.doubt(), known.end)
+        && doubt.reason == Reason::NoData
+        && end.ending == Ending::Recovered
+        && doubt.since < end.at
+    {
+        return true;
+    }
     let began_before =
         starts_at == alert.senders_start() || known.end.is_some_and(|end| alert.senders_start() < end.at);
     // An alert can fire again with the same start.

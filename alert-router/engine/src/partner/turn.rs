@@ -6,9 +6,10 @@ use super::report::PartnerTarget;
 use super::told::told;
 use super::view::PartnerView;
 use crate::names::TargetName;
+use crate::notification::Kind;
 use crate::plan::{self, Candidate, Next};
 use crate::policy::{ABOUT_PARTNER, Policy, Severity};
-use crate::state::{State, TrackedAlert};
+use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 
 /// How long the standby leaves a notification to the primary.
@@ -21,6 +22,8 @@ const URGENT_STORM_WAIT: Duration = Duration::from_secs(60);
 const STORM_WAIT: Duration = Duration::from_secs(10 * 60);
 /// After a machine is back, Prometheus and Alertmanager need some time to correct what they have said meanwhile.
 const BACK_WAIT: Duration = Duration::from_secs(5 * 60);
+/// After a boot, the first alerts of Prometheus arrive within this time, and so does the end of one that was wrong.
+const ECHO_WAIT: Duration = Duration::from_secs(150);
 
 /// The notification for `target` at `now`. Without a `view` the partner must be asked first.
 pub(crate) fn next(
@@ -38,7 +41,7 @@ pub(crate) fn next(
         Some(targets) => targets.get(target).copied(),
         None => None,
     };
-    let turn = Turn { is_standby: policy.is_standby(), theirs, is_down: state.is_partner_down() };
+    let turn = Turn { is_standby: policy.is_standby(), theirs, is_down: view.is_away || state.is_partner_down() };
     // The reason comes before what follows from it.
     let is_report = |candidate: &Candidate<'_>| candidate.group.is_about_partner();
     let only_report = |candidate: &Candidate<'_>| {
@@ -51,7 +54,7 @@ pub(crate) fn next(
         return report;
     }
     let mut next = plan::next_of(state, policy, (target, now, max_single), &|candidate| match turn
-        .due_at(candidate)
+        .due_at(candidate, echo_until(view, candidate))
         .max(disputed_until(view, candidate))
     {
         _ if is_report(candidate) => Some(now),
@@ -59,8 +62,12 @@ pub(crate) fn next(
         at => told(view, policy, target, candidate).is_none().then_some(at),
     });
     if let Next::Notification(notification) = &mut next {
-        let mut groups = notification.groups.iter().filter_map(|notified| state.groups.get(&notified.group));
-        let is_shared = groups.any(|group| !group.is_about_partner());
+        let groups = notification.groups.iter().filter_map(|notified| state.groups.get(&notified.group));
+        let is_shared = groups.clone().any(|group| !group.is_about_partner());
+        // A machine that returns brings alerts about its own absence, and echoes. Once these are over, they need no sound.
+        let is_old =
+            |group: &Group| is_about_a_router(group) || group.alerts.iter().all(|alert| may_be_echo(view, alert));
+        notification.quiet |= notification.kind == Kind::ResolvedLate && groups.clone().all(is_old);
         notification.possibly_repeated |= notification.edits.is_none() && is_shared && turn.is_in_doubt();
     }
     next
@@ -78,6 +85,28 @@ fn disputed_until(view: &PartnerView, candidate: &Candidate<'_>) -> Timestamp {
     closed_at.map(|closed_at| closed_at.max(view.answers_since).after(BACK_WAIT)).unwrap_or_default()
 }
 
+/// Until its first scrape, a Prometheus that returns still sees the faults that were repaired while it was away.
+fn may_be_echo(view: &PartnerView, alert: &TrackedAlert) -> bool {
+    let came_with_return = (view.answers_since..view.answers_since.after(ECHO_WAIT)).contains(&alert.received_at);
+    came_with_return && alert.certainty.as_ref().is_some_and(|certainty| certainty.follows_end)
+}
+
+/// A message waits if all its new alerts may be such echoes.
+fn echo_until(view: &PartnerView, Candidate { group, pending, .. }: &Candidate<'_>) -> Timestamp {
+    let new = || group.firing().filter(|alert| alert.fired_revision > pending.announced);
+    if pending.kind.is_new_alert() && new().all(|alert| may_be_echo(view, alert)) {
+        new().map(|alert| alert.received_at.after(ECHO_WAIT)).min().unwrap_or_default()
+    } else {
+        Timestamp::default()
+    }
+}
+
+/// Whether Prometheus says with this group that one of the routers is down.
+fn is_about_a_router(group: &Group) -> bool {
+    let mut names = group.alerts.iter().map(|alert| alert.labels.get("alertname").unwrap_or_default());
+    !group.alerts.is_empty() && names.all(|name| ABOUT_PARTNER.contains(&name))
+}
+
 struct Turn {
     is_standby: bool,
     /// `None` if the partner has not answered.
@@ -86,7 +115,8 @@ struct Turn {
 }
 
 impl Turn {
-    fn due_at(&self, candidate: &Candidate<'_>) -> Timestamp {
+    /// The standby's wait begins when the primary's ends, at `held_until`.
+    fn due_at(&self, candidate: &Candidate<'_>, held_until: Timestamp) -> Timestamp {
         let pending = &candidate.pending;
         let is_urgent = pending.severity == Severity::Critical && pending.kind.is_new_alert();
         let wait = match self.theirs {
@@ -102,14 +132,10 @@ impl Turn {
             }
             Some(_) => WAIT,
         };
-        let mut names = candidate.group.alerts.iter().map(|alert| alert.labels.get("alertname").unwrap_or_default());
-        let is_refuted = self.theirs.is_some()
-            && pending.kind.is_new_alert()
-            && !candidate.group.alerts.is_empty()
-            && names.all(|name| ABOUT_PARTNER.contains(&name));
+        let is_refuted = self.theirs.is_some() && pending.kind.is_new_alert() && is_about_a_router(candidate.group);
         match if is_refuted { wait + BACK_WAIT } else { wait } {
-            Duration::ZERO => Timestamp::default(),
-            wait => pending.since.after(wait),
+            Duration::ZERO => held_until,
+            wait => pending.since.max(held_until).after(wait),
         }
     }
 

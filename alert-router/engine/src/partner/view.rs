@@ -17,6 +17,8 @@ pub struct PartnerView {
     pub(super) targets: Option<BTreeMap<TargetName, PartnerTarget>>,
     /// Since when it answers without a break.
     pub(super) answers_since: Timestamp,
+    /// It has not answered for so long that nothing waits for it.
+    pub(super) is_away: bool,
     /// What it has sent stays true while it does not answer.
     pub(super) knowledge: Knowledge,
     /// By how much the times in `knowledge` were moved.
@@ -26,6 +28,7 @@ pub struct PartnerView {
 impl PartnerView {
     /// Its answer has arrived at `now`.
     pub fn answered(&mut self, report: PartnerReport, now: Timestamp) {
+        self.is_away = false;
         let difference = now.0.saturating_sub(report.now.0);
         if let Some(knowledge) = report.knowledge {
             (self.knowledge, self.shifted_ms) = (knowledge, 0);
@@ -42,6 +45,21 @@ impl PartnerView {
     /// It has not answered.
     pub fn missed(&mut self) {
         self.targets = None;
+    }
+
+    /// It has not answered for so long that this router takes over, until its next answer.
+    pub fn take_over(&mut self) {
+        self.is_away = true;
+    }
+
+    /// Whether it answers, and its last attempt at this target has not failed.
+    pub fn reaches(&self, target: &TargetName) -> bool {
+        self.targets.as_ref().and_then(|targets| targets.get(target)).is_some_and(|theirs| !theirs.failing)
+    }
+
+    /// The day for which it has last sent the weekly report to a target.
+    pub fn last_weekly_report(&self, target: &TargetName) -> Option<&str> {
+        self.knowledge.weekly_reports.get(target).map(String::as_str)
     }
 
     /// Its groups that may be the same as this one.

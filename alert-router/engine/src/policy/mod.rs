@@ -92,7 +92,8 @@ impl Policy {
         self.watchdog_after.is_some() && self.expects_rules(sender)
     }
 
-    pub(crate) fn is_standby(&self) -> bool {
+    /// Whether this router sends only what its partner does not.
+    pub fn is_standby(&self) -> bool {
         self.partner.as_ref().is_some_and(|partner| partner.role == PartnerRole::Standby)
     }
 

@@ -67,6 +67,10 @@ pub(super) struct Content {
     pub(super) thread_root: Option<String>,
     /// That the message may be a repeat.
     pub(super) note: Option<String>,
+    /// How to react to the message.
+    pub(super) hint: Option<&'static str>,
+    /// The headings and lines of a report.
+    pub(super) sections: Vec<(String, Vec<String>)>,
     pub(super) zone: Zone,
 }
 

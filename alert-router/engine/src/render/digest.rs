@@ -53,6 +53,12 @@ impl<'a> Part<'a> {
         self.group.unknown_since().is_some() && self.news.iter().all(|alert| alert.is_unknown())
     }
 
+    /// The first thing to do, for a digest that names this group as its first.
+    fn action(&self) -> Option<String> {
+        let alert = describe::most_important(self.news.iter().copied()).or_else(|| describe::main_alert(self.group))?;
+        content::action(alert).filter(|_| self.group.open).map(|action| format!("(first alert) {action}"))
+    }
+
     fn subject(&self) -> String {
         match (self.group.open, self.news.is_empty()) {
             (false, _) => self.group.subject.clone(),
@@ -93,6 +99,7 @@ pub(super) fn content(state: &State, policy: &Policy, notification: &Notificatio
         resolved: severity.is_none(),
         severity: severity.unwrap_or(notification.severity),
         alerts: content::all_alerts(&groups),
+        action: parts.first().filter(|_| notification.announces()).and_then(Part::action),
         attach_list: true,
         links: sorted
             .first()

@@ -22,7 +22,8 @@ const MAX_FOOTER: usize = 200;
 /// The longest sentence of the rule within the description.
 const MAX_SENTENCE: usize = 700;
 const MAX_TIMELINE: usize = 900;
-/// The longest list of alerts in the text, which may have 2000.
+const MAX_TEXT: usize = 2000;
+/// The longest list of alerts in the text.
 const MAX_TEXT_LIST: usize = 1700;
 /// Bytes of an attachment. Discord takes 10 MiB; postfix takes mails of 10,240,000 bytes by default, and base64 adds 37 %.
 const MAX_FILE: usize = 7 << 20;
@@ -103,10 +104,15 @@ fn text(content: &Content, notification: &Notification, mentions: &Mentions, has
         let used = used(&lines);
         lines.extend(alert_lines(&content.alerts, MAX_TEXT_LIST.saturating_sub(used)).0);
     }
-    lines.join("\n")
+    let text = lines.join("\n");
+    match content.hint {
+        // Small print. The router replaces this line to confirm a reaction, so there must be room for a longer one.
+        Some(hint) if !has_embed && units(&text) + 2 * units(hint) < MAX_TEXT => format!("{text}\n-# {hint}"),
+        _ => text,
+    }
 }
 
-fn embed(content: &Content, description: String) -> Embed {
+pub(super) fn embed(content: &Content, description: String) -> Embed {
     let footer = [Some(content.footer.clone()), content.note.clone()];
     Embed {
         title: escape_and_cut(&content.title, MAX_TITLE, escape::discord),
@@ -136,12 +142,13 @@ fn description(content: &Content) -> (String, bool) {
     parts.extend(content.action.as_ref().map(|action| format!("**Do:** {}", sentence(action))));
     let timeline = timeline(content);
     let omissions = content.omissions.iter().map(|text| escape::discord(text)).collect::<Vec<_>>().join("\n");
-    let used: usize = parts.iter().chain([&timeline, &omissions]).map(|part| units(part) + 2).sum();
+    let hint = content.hint.unwrap_or_default().to_owned();
+    let used: usize = parts.iter().chain([&timeline, &omissions, &hint]).map(|part| units(part) + 2).sum();
     let (mut alerts, is_complete) = alert_lines(&content.alerts, MAX_DESCRIPTION.saturating_sub(used + 40));
     if !is_complete {
         alerts.push(format!("… and {} more, all in the file", content.alerts.len() - alerts.len()));
     }
-    parts.extend([alerts.join("\n"), omissions, timeline]);
+    parts.extend([alerts.join("\n"), omissions, timeline, hint]);
     parts.retain(|part| !part.is_empty());
     (parts.join("\n\n"), is_complete)
 }
@@ -205,7 +212,7 @@ pub(super) fn attachment(content: &Content) -> Attachment {
 }
 
 /// Escapes a text so that the result has at most `room` units. It is cut before it is escaped, so that no escape is cut in half.
-fn escape_and_cut(text: &str, room: usize, escape: fn(&str) -> String) -> String {
+pub(super) fn escape_and_cut(text: &str, room: usize, escape: fn(&str) -> String) -> String {
     let mut length = room;
     loop {
         let escaped = escape(&cut(text, length));

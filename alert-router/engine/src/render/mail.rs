@@ -40,12 +40,26 @@ pub(super) fn importance(notification: &Notification, content: &Content) -> Impo
     }
 }
 
+/// Renders a mail that belongs to no notification.
+pub(super) fn report(content: &Content, message_id_seed: String) -> MailMessage {
+    let (subject, html) = (cut(&content.subject, MAX_SUBJECT), Html { content }.to_string());
+    MailMessage {
+        subject,
+        text: text(content),
+        html,
+        message_id_seed,
+        importance: Importance::Low,
+        ..Default::default()
+    }
+}
+
 /// The plain text.
 fn text(content: &Content) -> String {
     let mut parts = vec![content.line.clone()];
     parts.extend(content.note.clone());
     parts.extend(content.description.clone());
     parts.extend(content.action.as_ref().map(|action| format!("Do: {action}")));
+    parts.extend(content.sections.iter().map(|(heading, lines)| format!("{heading}\n{}", lines.join("\n"))));
     parts.extend(paragraph(listed(content).map(str::to_owned).chain(unlisted(content))));
     parts.extend(paragraph(content.omissions.iter().cloned()));
     parts.extend(paragraph(facts(content).into_iter().map(|(name, value)| format!("{name}: {value}"))));

@@ -19,6 +19,7 @@ mod links;
 mod mail;
 mod message;
 mod push;
+pub(crate) mod report;
 mod unknown;
 
 use std::cmp::Reverse;
@@ -29,6 +30,7 @@ use crate::event::Suppression;
 use crate::names::{AlertRef, GroupId};
 use crate::notification::{Digest, Kind, Notification};
 use crate::policy::{Mentions, Policy, Severity};
+use crate::reaction;
 use crate::state::{Group, State};
 use crate::time::Timestamp;
 use crate::webhook::Labels;
@@ -99,6 +101,7 @@ fn collect_content(state: &State, policy: &Policy, notification: &Notification) 
     };
     consequences::add(&mut content, state, notification);
     consequences::add_causes(&mut content, state, notification);
+    content.hint = state.takes_reactions(notification).then_some(reaction::HINT);
     let note = match policy.is_pair() {
         true => "possibly repeated: the other router may have sent it too".to_owned(),
         false => "possibly repeated: an earlier try may have arrived".to_owned(),

@@ -30,6 +30,9 @@ pub(crate) struct Certainty {
     /// A hash of each set of labels under which it fires now, once a second pod has reported it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) copies: Option<Vec<u64>>,
+    /// It began so soon after its last end that a second Prometheus may have made it from old samples.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) follows_end: bool,
     pub(crate) doubt: Option<Doubt>,
     /// When Alertmanager dropped it, if it is lost.
     pub(crate) dropped_at: Option<Timestamp>,

@@ -2,10 +2,12 @@
 //! it still arrive.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
 use super::TrackedAlert;
+use super::certainty::Ending;
 use super::heartbeat::is_outdated;
 use crate::time::Timestamp;
 use crate::webhook::evidence::{Evidence, Finding};
@@ -13,6 +15,8 @@ use crate::webhook::{Alert, Status};
 
 /// The most alerts that are stored.
 const MAX_ENDED: usize = 512;
+/// How long Prometheus takes its last sample as the present value.
+const LOOKBACK: Duration = Duration::from_secs(5 * 60);
 
 /// The last end of each alert, by fingerprint.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,6 +31,9 @@ struct Ended {
     evaluated: Timestamp,
     /// A person has closed it.
     by_person: bool,
+    /// When health or the removal of its thing was seen, by the sender's clock.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    proven_at: Option<Timestamp>,
 }
 
 impl EndedAlerts {
@@ -37,13 +44,16 @@ impl EndedAlerts {
     /// Remembers an end.
     pub(crate) fn record(&mut self, alert: &TrackedAlert) {
         let by_person = alert.certainty.as_ref().is_some_and(|certainty| certainty.by_person);
-        let ended = Ended { starts_at: alert.senders_start(), evaluated: alert.newest_evidence(), by_person };
+        let proven_at = alert.ended_at.filter(|_| !by_person && alert.ending() != Ending::NoLongerReported);
+        let ended =
+            Ended { starts_at: alert.senders_start(), evaluated: alert.newest_evidence(), by_person, proven_at };
         self.insert(&alert.key.fingerprint, ended);
     }
 
     /// Remembers an alert that is tracked under another fingerprint, so that a late webhook about its end is no news.
     pub(crate) fn record_copy(&mut self, copy: &Alert) {
-        let ended = Ended { starts_at: copy.starts_at, evaluated: Timestamp::default(), by_person: false };
+        let ended =
+            Ended { starts_at: copy.starts_at, evaluated: Timestamp::default(), by_person: false, proven_at: None };
         self.insert(&copy.fingerprint, ended);
     }
 
@@ -63,6 +73,12 @@ impl EndedAlerts {
         self.0.remove(fingerprint);
     }
 
+    /// Whether an alert with evidence began while samples from before its last end still counted.
+    pub(crate) fn is_within_lookback(&self, alert: &Alert) -> bool {
+        let end = self.0.get(&alert.fingerprint).and_then(|ended| ended.proven_at);
+        end.is_some_and(|end| alert.starts_at.since(end) < LOOKBACK) && Evidence::of(alert).is_some()
+    }
+
     /// Whether a webhook says nothing about an alert that is newer than its end.
     pub(crate) fn is_over(&self, alert: &Alert) -> bool {
         let Some(ended) = self.0.get(&alert.fingerprint) else { return false };
@@ -72,6 +88,8 @@ impl EndedAlerts {
         let is_older = evidence.evaluated == ended.evaluated || is_outdated(evidence.evaluated, ended.evaluated);
         match alert.status {
             _ if ended.by_person && !was_seen_since => true,
+            // A second Prometheus was away at the end, and still remembers the fault.
+            _ if evidence.finding != Finding::Fault && Some(evidence.last_seen) < ended.proven_at => true,
             Status::Resolved => is_same_firing || is_older,
             Status::Firing => is_same_firing && is_older,
         }

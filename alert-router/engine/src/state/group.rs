@@ -11,6 +11,7 @@ use crate::event::Suppression;
 use crate::learned::End;
 use crate::names::{AlertKey, DeliveryId, TargetName};
 use crate::policy::{PARTNER_DOWN, Policy, QuietHours, Severity};
+use crate::reaction::WatchedMessage;
 use crate::time::Timestamp;
 use crate::webhook::Labels;
 
@@ -62,6 +63,9 @@ pub(crate) struct Group {
     /// Rises when a person says that, or takes it back. Only with a partner.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub(crate) acknowledgement_version: i64,
+    /// Its messages whose reactions are read, the newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) watched: Vec<WatchedMessage>,
     /// How the last episode ended. Only with a partner, which may have missed it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) end: Option<End>,

@@ -19,6 +19,7 @@ mod rules_by_name;
 pub(crate) mod target;
 pub(crate) mod tracked_alert;
 mod unknown;
+pub(crate) mod watched;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -70,6 +71,12 @@ pub(crate) struct State {
     /// The end of an alert without evidence waits until Prometheus has said whether its scrape target is up.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) asks_prometheus: bool,
+    /// The targets whose reactions are read.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) reaction_targets: Vec<TargetName>,
+    /// The day for which each target last got the weekly report.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) weekly_reports: BTreeMap<TargetName, String>,
     #[serde(default, skip_serializing_if = "partner::PartnerState::is_empty")]
     pub(crate) partner: partner::PartnerState,
     #[serde(skip)]
@@ -256,6 +263,8 @@ impl State {
             outage: self.outage.clone(),
             maintenance: self.maintenance.clone(),
             partner: self.partner.clone(),
+            reaction_targets: self.reaction_targets.clone(),
+            weekly_reports: self.weekly_reports.clone(),
             index: Index::default(),
             inhibitions: Inhibitions::default(),
             ..*self

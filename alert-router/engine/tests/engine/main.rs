@@ -22,6 +22,7 @@ mod partner;
 mod public;
 mod push;
 mod quiet_hours;
+mod reactions;
 mod repeats;
 mod retries;
 mod scrape;

@@ -3,10 +3,12 @@
 use std::collections::BTreeSet;
 
 use gjallarhorn_engine::{
-    Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, TargetName, Timestamp,
+    Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, Reaction, TargetName,
+    Timestamp,
 };
 use proptest::prelude::*;
 
+use crate::reactions;
 use crate::support::*;
 
 const PRIMARY: usize = 0;
@@ -31,6 +33,7 @@ struct Sent {
     line: String,
     rings: bool,
     is_marked: bool,
+    is_silent: bool,
     /// The message that it made or edited.
     id: String,
     at: Timestamp,
@@ -103,10 +106,13 @@ impl Pair {
             }
             None => view.missed(),
         }
+        if *missed >= 30 {
+            view.take_over();
+        }
         let name = ["pi-2", "pi-1"][index].to_owned();
         let verdict = match (*missed, world.engine.is_partner_down()) {
             (0, true) => Some(Event::PartnerSeen { name }),
-            (30.., false) => Some(Event::PartnerDown { name, reason: "no answer".to_owned() }),
+            (240.., false) => Some(Event::PartnerDown { name, reason: "no answer".to_owned() }),
             _ => None,
         };
         let clock = world.engine.wake_at().filter(|at| *at <= world.now).map(|_| Event::Clock);
@@ -122,11 +128,12 @@ impl Pair {
             let id = notification.edits.clone().unwrap_or_else(|| format!("m{}", self.sent.len()));
             let (line, rings, is_marked) =
                 (world.line(&notification), notification.announces(), notification.possibly_repeated);
+            let is_silent = world.discord(&notification).silent;
             let delivered = Outcome::Delivered { remote_id: notification.can.edit.then(|| id.clone()), link: None };
             world.answer(&notification, failure.clone().unwrap_or(delivered));
             if failure.is_none() {
                 let (target, kind, at) = (target.clone(), notification.kind, world.now);
-                self.sent.push(Sent { by, target, kind, line, rings, is_marked, id, at });
+                self.sent.push(Sent { by, target, kind, line, rings, is_marked, is_silent, id, at });
             }
         }
     }
@@ -353,6 +360,79 @@ fn a_router_that_was_frozen_or_cut_off_tells_no_end_that_is_none() {
             "{:#?}",
             pair.sent
         );
+    }
+}
+
+#[test]
+fn the_standby_knows_the_messages_of_the_primary_and_their_reactions() {
+    let mut pair = Pair::new();
+    pair.routers.iter_mut().for_each(|router| reactions::turn_on(&mut router.world));
+    pair.routers[PRIMARY].world.receive(hook("g", &[alert("ZfsPoolDegraded", "critical", "tank", -50)]));
+    pair.routers[STANDBY].world.receive(hook("g", &[critical("tank")]));
+    reactions::react(&mut pair.run(60).routers[PRIMARY].world, "m0", Reaction::Silence, None);
+    let standby = &pair.run(10).routers[STANDBY];
+    assert_eq!(reactions::open(&standby.world)[0].reactions, [Reaction::Silence].into());
+    assert_eq!(standby.world.engine.spent_silences(&discord(), standby.world.now), None);
+    assert_eq!(standby.world.engine.learn(&standby.view), None);
+    pair.routers[PRIMARY].runs = false;
+    let standby = &pair.receive("g", &[over(&critical("tank"))]).run(60).routers[STANDBY].world;
+    assert_eq!(standby.engine.spent_silences(&discord(), standby.now).unwrap().1.len(), 1);
+}
+
+#[test]
+fn the_standby_takes_over_during_a_reboot_and_the_return_makes_no_sound() {
+    let mut pair = Pair::new();
+    pair.routers[PRIMARY].runs = false;
+    assert_eq!(pair.run(40).receive("g", &[critical("tank")]).run(4).told(&mail(), ""), [(STANDBY, Kind::Firing)]);
+    pair.routers[PRIMARY].runs = true;
+    pair.routers[PRIMARY].world.receive(hook("r", &[over(&alert("RouterDown", "critical", "router", 10))]));
+    let late = pair.run(60).sent.iter().find(|sent| sent.kind == Kind::ResolvedLate).unwrap();
+    assert!(late.is_silent);
+}
+
+fn tank(start: i64, finding: &str, evaluated: i64, seen: i64) -> Alert {
+    let mut alert = alert("ZfsPoolDegraded", "critical", "tank", start);
+    let [evaluated, seen] = [evaluated, seen].map(|offset| START.secs() + offset);
+    alert.annotations.insert("evidence".into(), format!("{finding} {evaluated} {seen} Degraded/odin/tank"));
+    alert
+}
+
+/// The primary is away from second 60 to 200, and the pool is repaired meanwhile.
+fn repaired_during_a_reboot() -> Pair {
+    let mut pair = Pair::new();
+    pair.receive("g", &[tank(0, "fault", 0, 0)]).run(60).routers[PRIMARY].runs = false;
+    pair.run(60).routers[STANDBY].world.receive(hook("g", &[over(&tank(0, "fault", 105, 105))]));
+    pair.run(80).routers[PRIMARY].runs = true;
+    pair.routers[PRIMARY].world.configure();
+    pair.routers[PRIMARY].view = PartnerView::default();
+    pair.sent.clear();
+    pair
+}
+
+#[test]
+fn a_prometheus_that_returns_reopens_only_what_it_has_seen_since_the_end() {
+    for (after, last_seen, open) in [(0, 60, 0), (20, 60, 0), (20, 190, 1)] {
+        let mut pair = repaired_during_a_reboot();
+        for router in &pair.run(after).receive("g", &[tank(200, "no_data", 200, last_seen)]).run(60).routers {
+            let episodes = router.world.decided(gjallarhorn_engine::DecisionKind::Opened);
+            assert_eq!(
+                (router.world.engine.reported_alerts("am").len(), episodes),
+                (open, 1 + open),
+                "{after} {last_seen}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_fault_from_the_samples_before_a_reboot_rings_only_if_it_lasts() {
+    for lasts in [false, true] {
+        let (mut pair, again) = (repaired_during_a_reboot(), tank(210, "fault", 210, 210));
+        pair.run(20).receive("g", std::slice::from_ref(&again)).run(90);
+        pair.receive("g", &[if lasts { again } else { over(&again) }]).run(120);
+        let sounds =
+            pair.sent.iter().filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent);
+        assert_eq!(sounds.count(), usize::from(lasts), "{:#?}", pair.sent);
     }
 }
 

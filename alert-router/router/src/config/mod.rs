@@ -32,6 +32,7 @@ pub use inhibit_rules::{Rule as InhibitRule, inhibit_rules};
 pub use partner::{Partner, PartnerRole};
 pub use routes::{Fallback, RouteNode};
 pub use sections::{Config, Endpoint, Reminder, Retention, Sender, TargetFlags, Timing};
+pub(crate) use sections::{File, NewerKeys};
 
 /// One mistake, as a whole sentence that ends with the offending text.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -66,6 +67,17 @@ pub fn check(config: &Config, allow_unauthenticated: bool) -> Vec<Complaint> {
         }
     }
     wrong
+}
+
+/// Everything wrong with the newer keys.
+pub(crate) fn check_newer(config: &Config, newer: &NewerKeys) -> Vec<Complaint> {
+    let recipients = config.mail.iter().flat_map(|mail| mail.to.keys());
+    let known: Vec<&str> = config.discord.keys().chain(recipients).map(String::as_str).collect();
+    let unknown = newer.weekly_report.iter().filter(|name| !known.contains(&name.as_str()));
+    let choice = if known.is_empty() { "there are none".to_owned() } else { known.join(", ") };
+    unknown
+        .map(|name| Complaint(format!("weekly_report: expected names of Discord or mail targets ({choice}): {name}")))
+        .collect()
 }
 
 /// The URLs are not repeated, because they may contain a password.

@@ -21,7 +21,7 @@ pub struct Partner {
     /// Its host in messages and for a maintenance. By default that of the URL.
     #[serde(default)]
     pub name: Option<String>,
-    /// Alert when it has not answered for this time.
+    /// Take over when it has not answered for this time. The alert waits for a reboot of four minutes, unless this is below 30s.
     #[serde(default = "down_after")]
     pub down_after: Span<5, 3600>,
     /// Its password or token, if that differs from this router's, and its certificate.

@@ -20,13 +20,60 @@ const MINUTE: u64 = 60;
 const HOUR: u64 = 60 * MINUTE;
 const DAY: u64 = 24 * HOUR;
 
+/// [`Config`] was released with public fields, so it cannot get more. This declares it, and [`File`] with the newer keys too.
+macro_rules! with_newer_keys {
+    ($($(#[doc = $doc:expr])* $(#[serde $serde:tt])? pub $field:ident: $type:ty,)*) => {
+        /// The configuration, without the keys that are newer than 0.2.0.
+        #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
+        #[serde(from = "File")]
+        pub struct Config {
+            $($(#[doc = $doc])* pub $field: $type,)*
+        }
+
+        /// The whole file. With an empty one the router listens on the loopback address and shows all messages on its preview page.
+        #[derive(Deserialize, JsonSchema)]
+        #[serde(deny_unknown_fields, default)]
+        pub(crate) struct File {
+            $($(#[doc = $doc])* $(#[serde $serde])? $field: $type,)*
+            /// Whether 👀 on a Discord message acknowledges its alerts, and 🔕 silences them. Whoever can react can then mute.
+            reactions: bool,
+            /// The Discord and mail targets that get a silent report every Sunday.
+            weekly_report: Vec<String>,
+        }
+
+        impl Default for File {
+            fn default() -> Self {
+                let Config { $($field),* } = Config::default();
+                File { $($field,)* reactions: false, weekly_report: Vec::new() }
+            }
+        }
+
+        impl File {
+            pub(crate) fn split(self) -> (Config, NewerKeys) {
+                let File { $($field,)* reactions, weekly_report } = self;
+                (Config { $($field),* }, NewerKeys { reactions, weekly_report })
+            }
+        }
+    };
+}
+
+impl From<File> for Config {
+    fn from(file: File) -> Config {
+        file.split().0
+    }
+}
+
+/// The keys of [`File`] that [`Config`] lacks.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct NewerKeys {
+    pub(crate) reactions: bool,
+    pub(crate) weekly_report: Vec<String>,
+}
+
 /// Declares what has a part for each kind of target.
 macro_rules! declare {
     ($($key:ident: $section:ty,)*) => {
-        /// The whole file. With an empty one the router listens on the loopback address and shows all messages on its preview page.
-        #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
-        #[serde(deny_unknown_fields, default)]
-        pub struct Config {
+        with_newer_keys! {
             /// Addresses to listen on.
             pub listen: Vec<String>,
             /// The URL at which phones reach the router, for links in messages.

@@ -8,9 +8,14 @@ use super::*;
 
 /// Everything wrong with a file, as `serve` would print it.
 fn complaints(path: &Path) -> String {
-    match load::<Config>(path) {
+    match load::<File>(path).map(File::split) {
         Err(error) => error.to_string(),
-        Ok(config) => check(&config, false).iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"),
+        Ok((config, newer)) => [check(&config, false), check_newer(&config, &newer)]
+            .concat()
+            .iter()
+            .map(ToString::to_string)
+            .collect::<Vec<_>>()
+            .join("\n"),
     }
 }
 

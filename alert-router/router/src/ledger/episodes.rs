@@ -2,11 +2,12 @@
 
 use std::path::Path;
 
-use gjallarhorn_engine::Severity;
+use gjallarhorn_engine::{Digest, Kind, Severity};
 use rusqlite::{Connection, OptionalExtension as _};
 
 use super::history::{Episode, LOOKED_THROUGH, Message, Opened, Standing, next, standing};
 use super::{LedgerError, open};
+use crate::names::PREVIEW;
 
 /// The most episodes that are looked at for one answer.
 const MAX_TRIED: usize = 2000;
@@ -159,4 +160,25 @@ pub fn troubles(directory: &Path) -> Result<Vec<Trouble>, LedgerError> {
         troubles.push(Trouble { place: place.to_owned(), severity, from_ms: opened.at_ms, until_ms });
     }
     Ok(troubles)
+}
+
+/// The severity and the text of each episode about which a message has rung since then, here or at the partner.
+pub(crate) fn rang(directory: &Path, since_ms: i64) -> Result<Vec<(Severity, String)>, LedgerError> {
+    let digests = [Digest::Storm, Digest::AlreadyFiring, Digest::Held].map(Kind::Digest);
+    let kinds = [Kind::Firing, Kind::Escalated, Kind::Joined, Kind::Reminder].into_iter().chain(digests);
+    let endings: Vec<&str> = kinds.map(Kind::description).chain(["the partner has sent it: a new message"]).collect();
+    let sql = "SELECT reason FROM decision
+               WHERE grp = ?1 AND seq >= ?2 AND seq < ?3 AND what = 'Delivered' AND at_ms >= ?4 AND target != ?5 LIMIT 1000";
+    let connection = open(directory)?;
+    let (mut statement, mut found) = (connection.prepare(sql)?, Vec::new());
+    for opened in Opened::newest(&connection, i64::MAX, MAX_TRIED)? {
+        let next = next(&connection, &opened.group, opened.seq)?;
+        let keys = (&opened.group, opened.seq, next, since_ms, PREVIEW);
+        let reasons: Vec<String> = statement.query_map(keys, |row| row.get(0))?.collect::<Result<_, _>>()?;
+        let severity = severity(&connection, &opened, next)?.unwrap_or_default();
+        if severity > Severity::Info && reasons.iter().any(|reason| endings.iter().any(|end| reason.ends_with(end))) {
+            found.push((severity, opened.text().unwrap_or("an alert").to_owned()));
+        }
+    }
+    Ok(found)
 }

@@ -18,7 +18,7 @@ pub mod problems;
 pub mod runbooks;
 mod senders;
 pub mod signed;
-mod silences;
+pub(crate) mod silences;
 pub mod status;
 pub mod wall;
 

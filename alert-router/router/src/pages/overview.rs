@@ -61,7 +61,14 @@ pub(crate) fn route(controls: &Arc<Controls>) -> Route {
 }
 
 async fn answer(controls: Arc<Controls>) -> Answer {
-    let (hosts, shared) = (hosts(&controls).await, &controls.shared);
+    match serde_json::to_string_pretty(&overview(&controls).await) {
+        Ok(body) => Answer::of(200, "application/json", body + "\n"),
+        Err(error) => Answer::text(500, format!("{error}\n")),
+    }
+}
+
+pub(crate) async fn overview(controls: &Controls) -> Overview {
+    let (hosts, shared) = (hosts(controls).await, &controls.shared);
     let (now, mut problems) = (shared.clock.now(), status::problems(shared));
     let hosts = hosts.map_err(|why| problems.push(why)).unwrap_or_default();
     let watchdog_age_seconds = shared.arrived().senders.iter().filter_map(|sender| sender.watchdog_age_seconds).min();
@@ -85,10 +92,7 @@ async fn answer(controls: Arc<Controls>) -> Answer {
         muted: group.suppression.is_some() || group.maintenance_until.is_some_and(|end| end > now),
     };
     let (version, open) = (env!("CARGO_PKG_VERSION").to_owned(), groups.into_iter().map(open).collect());
-    match serde_json::to_string_pretty(&Overview { state, version, hosts, open, watchdog_age_seconds, problems }) {
-        Ok(body) => Answer::of(200, "application/json", body + "\n"),
-        Err(error) => Answer::text(500, format!("{error}\n")),
-    }
+    Overview { state, version, hosts, open, watchdog_age_seconds, problems }
 }
 
 /// The error is a sentence that says why none is known.

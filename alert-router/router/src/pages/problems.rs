@@ -70,7 +70,7 @@ pub fn problems(mut groups: Vec<FiringGroup>) -> Vec<Problem> {
 }
 
 /// The group with only the first sentence of its line.
-pub(super) fn without_advice(mut group: FiringGroup) -> FiringGroup {
+pub(crate) fn without_advice(mut group: FiringGroup) -> FiringGroup {
     group.line.truncate(group.line.find(". ").unwrap_or(group.line.len()));
     group
 }
@@ -88,7 +88,7 @@ pub fn page_path(group: &FiringGroup) -> String {
 }
 
 /// `12 min`, and whether a person works on the alert or its host.
-pub(super) fn facts_about(alert: &FiringGroup, &now: &Timestamp) -> String {
+pub(crate) fn facts_about(alert: &FiringGroup, &now: &Timestamp) -> String {
     let until =
         |what: &str, until: Timestamp| (until > now).then(|| format!(", {what} until {}", day_and_time(&until, &now)));
     let maintenance = alert.maintenance_until.and_then(|end| until("maintenance", end));

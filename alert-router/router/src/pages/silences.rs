@@ -11,13 +11,13 @@ use crate::api::alertmanager::Alertmanagers;
 const MAX_SILENCES: usize = 100;
 
 /// Makes one silence for each alert, in place of our earlier ones. The labels that they share would also match alerts that nobody has seen.
-pub(super) async fn make(
+pub(crate) async fn make(
     alertmanagers: Option<&Alertmanagers>,
     mut alerts: Vec<Labels>,
     until: Timestamp,
 ) -> Result<()> {
     let alertmanagers = alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
-    let known = alertmanagers.ask_any().await?;
+    let (alertmanagers, known) = alertmanagers.answering().await?;
     let mut known: BTreeSet<Identity> = known.alerts().map(|alert| Identity::of(&alert.labels)).collect();
     // While its exporter moves, an alert is pending, and Alertmanager does not have it. The operator's Prometheus labels its alerts.
     let of_operator = alerts.iter().filter(|labels| labels.get("prometheus").is_some_and(|name| name.contains('/')));
@@ -46,6 +46,7 @@ pub(super) async fn make(
 /// Ends our silences of these alerts.
 pub(super) async fn end(alertmanagers: Option<&Alertmanagers>, alerts: &[Labels]) -> Result<()> {
     let alertmanagers = alertmanagers.context("`alertmanagers` is missing in the router's configuration")?;
+    let (alertmanagers, _) = alertmanagers.answering().await?;
     for id in alertmanagers.own_silences(alerts).await?.keys() {
         alertmanagers.expire(id).await?;
         tracing::info!(id, "silence ended in Alertmanager");

@@ -22,6 +22,11 @@ const QUESTIONS: u32 = 3;
 /// How long a partner may be missing that has never answered. Its machine may not be set up yet.
 const FIRST_ANSWER: Duration = Duration::from_secs(30 * 60);
 
+/// How long a reboot may take. The alert RouterDown follows after five minutes, and should find its cause.
+const REBOOT: Duration = Duration::from_secs(4 * 60);
+/// The default of `down_after`. Whoever sets a shorter time wants to hear of every outage.
+const USUAL_DOWN_AFTER: Duration = Duration::from_secs(30);
+
 /// Starts the questions, if there is a partner.
 ///
 /// # Errors
@@ -95,6 +100,9 @@ impl Watch {
         // Only now, so that nothing is sent about a host of whose maintenance this router has just learned.
         let mut sight = self.shared.partner();
         (sight.asked_at, sight.answers) = (Some(asked_at), streak.answers);
+        if !streak.answers && streak.count >= QUESTIONS && streak.since.elapsed() >= self.down_after {
+            sight.view.take_over();
+        }
         self.shared.wake_workers();
     }
 
@@ -120,7 +128,13 @@ impl Watch {
         let (engine, name) = (self.shared.engine(), self.name.clone());
         let (is_down, was_seen, is_sure) =
             (engine.is_partner_down(), engine.has_seen_partner(), streak.count >= QUESTIONS);
-        let limit = if was_seen { self.down_after } else { self.down_after.max(FIRST_ANSWER) };
+        let limit = if !was_seen {
+            self.down_after.max(FIRST_ANSWER)
+        } else if self.down_after < USUAL_DOWN_AFTER {
+            self.down_after
+        } else {
+            self.down_after.max(REBOOT)
+        };
         match failure {
             None if is_down => is_sure.then_some(Event::PartnerSeen { name }),
             None => (!was_seen).then_some(Event::PartnerSeen { name }),

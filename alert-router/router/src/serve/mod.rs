@@ -8,8 +8,10 @@ mod chain;
 pub mod compare;
 pub mod heartbeat;
 pub mod metrics_page;
+mod reactions;
 pub mod reload;
 mod scrapes;
+mod weekly;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -42,7 +44,7 @@ use crate::pages::signed::Key;
 use crate::pages::wall::prometheus::Prometheus;
 use crate::secrets::{Credentials, Secrets};
 use crate::shared::Shared;
-use crate::targets::preview;
+use crate::targets::{discord, preview};
 use crate::worker::Workers;
 use crate::{ledger, pages, partner};
 
@@ -82,11 +84,19 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     let (mut event_loop, events) = EventLoop::new(shared.clone(), writer, booted.seq, boot::keep(&config));
     event_loop.begin(booted.rows, booted.first, booted.opened).await;
     let event_loop = tokio::spawn(event_loop.run(stopped));
+    // `Prepared` was released without the newer keys.
+    let newer = source.read_all().map(|(_, newer)| newer).unwrap_or_default();
+    if let Some(event) = reload::apply_newer_keys(&shared, &config, newer) {
+        events.submit(event, Vec::new()).await?;
+    }
 
     let mut workers = Workers::new(shared.clone(), events.clone(), credentials.clone(), booted.rate_limits);
     let graphs = Graphs::of(&config, &credentials, &shared).context("prometheus")?;
     workers.draw_with(graphs.clone().map(Graphs::for_messages));
-    config.sections().into_iter().try_for_each(|section| section.start(&mut workers))?;
+    // Reactions and the weekly report share the webhooks of Discord with its workers.
+    let webhooks = discord::start(&config.discord, &mut workers)?;
+    let other_kinds = Config { discord: [].into(), ..config.clone() };
+    other_kinds.sections().into_iter().try_for_each(|section| section.start(&mut workers))?;
     // These have nothing to finish: they are aborted at the end.
     let mut others = JoinSet::new();
     heartbeat::start_with(&config, shared.clone(), &credentials, &mut others)?;
@@ -97,6 +107,9 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     let alertmanagers = Alertmanagers::of(&config, &credentials)?;
     if let Some(alertmanagers) = alertmanagers.clone() {
         compare::start(alertmanagers, endpoint.clone(), &mut others);
+    }
+    for webhook in &webhooks {
+        others.spawn(reactions::run(webhook.clone(), alertmanagers.clone(), events.clone()));
     }
     partner::watch::start(&config, &credentials, &shared, &events, &mut others)?;
     let for_partner = partner::endpoint::route(&shared, &endpoint.authentication);
@@ -116,6 +129,10 @@ pub async fn run(prepared: Prepared) -> Result<()> {
     let site = site.route(pages::wall::route(&shared, &secrets, &prometheus));
     scrapes::start(prometheus.clone(), shared.clone(), events.clone(), &mut others).await;
     let controls = Arc::new(Controls { access, shared: shared.clone(), events: events.clone(), prometheus });
+    let mail = config.mail.clone();
+    others.spawn(
+        weekly::Reporter { controls: controls.clone(), ledger: ledger.clone(), webhooks, mail, credentials }.run(),
+    );
     let site = with_controls(site, AlertPages { controls, ledger, alertmanagers, graphs, secrets: secrets.clone() });
     let reloader = reload::reloader(source, config, shared, events.clone(), secrets);
     let served = Program::new(site, listeners).web_config(web_config).reload(reloader).run().await;

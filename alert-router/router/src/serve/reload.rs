@@ -7,14 +7,14 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use gjallarhorn_engine::Event;
+use gjallarhorn_engine::{Event, TargetName};
 use gjallarhorn_service::config::{config_file, load};
 use gjallarhorn_service::secret::environment;
 use tokio::task::JoinSet;
 use tracing::{info, warn};
 
 use super::{boot, metrics_page};
-use crate::config::{Config, check, deprecated};
+use crate::config::{Config, File, NewerKeys, check, check_newer, deprecated};
 use crate::event_loop::EventSender;
 use crate::pages::access;
 use crate::secrets::Secrets;
@@ -64,10 +64,15 @@ impl Source {
     /// # Errors
     /// In whole sentences: what is wrong and where.
     pub fn read(&self) -> Result<Config, Box<dyn Error + Send + Sync>> {
+        Ok(self.read_all()?.0)
+    }
+
+    /// The same with the newer keys.
+    pub(crate) fn read_all(&self) -> Result<(Config, NewerKeys), Box<dyn Error + Send + Sync>> {
         let file = self.file();
-        let mut config = match &file {
-            Some(path) => load::<Config>(path)?,
-            None => Config::default(),
+        let (mut config, newer) = match &file {
+            Some(path) => load::<File>(path)?.split(),
+            None => File::default().split(),
         };
         if !self.overrides.listen.is_empty() {
             config.listen.clone_from(&self.overrides.listen);
@@ -75,9 +80,9 @@ impl Source {
         if let Some(directory) = &self.overrides.state_dir {
             config.state_dir.clone_from(directory);
         }
-        let wrong = check(&config, self.allow_unauthenticated);
+        let wrong = [check(&config, self.allow_unauthenticated), check_newer(&config, &newer)].concat();
         if wrong.is_empty() {
-            return Ok(config);
+            return Ok((config, newer));
         }
         let place = file.map_or_else(String::new, |path| format!("{}: ", path.display()));
         Err(wrong.iter().map(|complaint| format!("{place}{complaint}")).collect::<Vec<_>>().join("\n").into())
@@ -93,7 +98,7 @@ pub fn reloader(
     secrets: Arc<Secrets>,
 ) -> impl FnMut() -> Result<String, Box<dyn Error + Send + Sync>> + Send + 'static {
     move || {
-        let config = source.read()?;
+        let (config, newer) = source.read_all()?;
         source.warnings().iter().for_each(|warning| warn!("{warning}"));
         if let Some(section) = running.needs_restart(&config) {
             return Err(format!("`{section}` has changed, and that needs a restart; nothing was changed").into());
@@ -105,11 +110,21 @@ pub fn reloader(
             engine.configured()
         };
         events.submit_blocking(configured)?;
+        if let Some(event) = apply_newer_keys(&shared, &config, newer) {
+            events.submit_blocking(event)?;
+        }
         configure_pages(&shared, &config);
         let secrets = secrets.refresh(&environment);
         shared.announce(u64::MAX);
         Ok(format!("routes and timing are in force, {secrets} secrets have changed"))
     }
+}
+
+/// Puts the newer keys into force. Returns the event that the engine needs for that.
+pub(super) fn apply_newer_keys(shared: &Shared, config: &Config, newer: NewerKeys) -> Option<Event> {
+    *shared.weekly_report() = newer.weekly_report.into_iter().map(TargetName).collect();
+    let targets = config.discord.keys().filter(|_| newer.reactions);
+    shared.engine().read_reactions(targets.cloned().map(TargetName).collect())
 }
 
 /// Gives the pages their path and their warnings, and logs these.

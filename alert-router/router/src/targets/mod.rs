@@ -9,6 +9,7 @@ mod form;
 mod section;
 pub mod setup;
 
+pub(crate) use section::delivered;
 pub use section::{BoxFuture, Section, TestMessage};
 
 pub mod discord;

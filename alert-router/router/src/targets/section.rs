@@ -107,8 +107,8 @@ pub(super) fn check_each<'a, T>(
     })
 }
 
-/// The result of a test message that had this outcome.
-pub(super) fn delivered(outcome: Outcome) -> Result<()> {
+/// The result of a message that is no notification.
+pub(crate) fn delivered(outcome: Outcome) -> Result<()> {
     match outcome {
         Outcome::Delivered { .. } => Ok(()),
         Outcome::Refused { reason }

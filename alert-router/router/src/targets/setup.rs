@@ -71,6 +71,8 @@ pub struct Setup {
     pub(crate) folder: PathBuf,
     /// A secret that was typed before its kind of target was known. The next question for a secret takes it.
     pub(crate) typed: Option<Secret>,
+    /// The person wants `reactions: true`.
+    pub(crate) adds_reactions: bool,
 }
 
 impl Setup {

@@ -22,7 +22,7 @@ use std::process::ExitCode;
 use clap::FromArgMatches as _;
 use clap_complete::Shell;
 
-use crate::config::Config;
+use crate::config::{Config, File};
 use crate::serve::reload::Source;
 pub use crate::terminal::print;
 use cli::{Cli, NewerVerb, Options, Verb};
@@ -64,7 +64,7 @@ pub fn run(mut cli: Cli) -> ExitCode {
         Verb::Rules(to) => report(to.write_rules()),
         Verb::Dashboards(to) => report(to.write_dashboards()),
         Verb::Completions { shell } => completions(shell),
-        Verb::Schema => report(Ok(gjallarhorn_service::config::schema::<Config>("gjallarhorn-router"))),
+        Verb::Schema => report(Ok(gjallarhorn_service::config::schema::<File>("gjallarhorn-router"))),
         Verb::Man => man_page(),
     }
 }

@@ -38,6 +38,11 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
     match runtime::block_on(async { send(&config, targets).await }) {
         Ok(0) => {
             print(QUESTION);
+            let has_reactions = source.read_all().is_ok_and(|(_, newer)| newer.reactions);
+            if has_reactions && let Err(error) = runtime::block_on(try_reactions(&config, targets)) {
+                complain(error.as_ref());
+                return FAILED.into();
+            }
             ExitCode::SUCCESS
         }
         Ok(failed) => {
@@ -49,6 +54,21 @@ pub fn run(options: &Options, targets: &[String]) -> ExitCode {
             FAILED.into()
         }
     }
+}
+
+/// Lets a person react to a message in each of the `wanted` Discord targets, or in all, and says whether that was seen.
+async fn try_reactions(config: &Config, wanted: &[String]) -> Result<()> {
+    let credentials = Credentials::read(&config.secret_files(), &config.certificate_files())?;
+    for (name, discord) in config.discord.iter().filter(|(name, _)| wanted.is_empty() || wanted.contains(name)) {
+        print(&format!("\n{name}: react to the newest message with 👀 or 🔕 within a minute\n"));
+        match discord.try_reaction(&credentials).await.with_context(|| format!("{name}: reactions do not work"))? {
+            Some(reaction) => print(&format!("{name}: your {} was seen, reactions work\n", reaction.emoji())),
+            None => print(&format!(
+                "{name}: no reaction was seen. If you did react, they do not work here: set `reactions: false`\n"
+            )),
+        }
+    }
+    Ok(())
 }
 
 /// No target is configured: how to add one.

@@ -91,6 +91,7 @@ fn create(state: &mut State, now: Duration, webhook: &Webhook, asked: &Asked, no
         webhook: webhook.id.clone(),
         versions: vec![version(payload.json, payload.files, now)],
         deleted: false,
+        reactions: Vec::new(),
     };
     let body = message_json(&message, webhook);
     state.messages.push(message);
@@ -158,15 +159,29 @@ fn message_json(message: &Message, webhook: &Webhook) -> Value {
     let attachments: Vec<Value> = files.iter().map(|file| attachment(file, message)).collect();
     let mut object = Map::new();
     object.insert("edited_timestamp".into(), if message.edits() > 0 { json!(TIME) } else { Value::Null });
+    if !message.reactions.is_empty() {
+        object.insert("reactions".into(), message.reactions.iter().map(|emoji| reaction(emoji)).collect());
+    }
     let rest = json!({
         "id": message.id, "type": 0, "channel_id": webhook.channel, "webhook_id": webhook.id,
         "content": body["content"].as_str().unwrap_or_default(), "embeds": list("embeds"), "components": list("components"),
         "attachments": attachments, "flags": body["flags"].as_u64().unwrap_or(0), "timestamp": TIME, "pinned": false,
         "tts": false, "mention_everyone": false, "mentions": [], "mention_roles": [],
-        "author": { "id": webhook.id, "username": "Gjallarhorn", "avatar": null, "discriminator": "0000", "bot": true },
+        "author": {
+            "id": webhook.id, "username": "Gjallarhorn", "avatar": null, "discriminator": "0000", "bot": true,
+            "public_flags": 0, "flags": 0, "global_name": null, "primary_guild": null,
+        },
     });
     object.extend(rest.as_object().cloned().unwrap_or_default());
     Value::Object(object)
+}
+
+/// `MessageReactionResponse` of the OpenAPI description.
+fn reaction(emoji: &str) -> Value {
+    json!({
+        "emoji": { "id": null, "name": emoji }, "count": 1, "count_details": { "burst": 0, "normal": 1 },
+        "burst_colors": [], "me_burst": false, "me": false,
+    })
 }
 
 /// Message times are of no use to a sender and would only make records differ between runs.

@@ -137,6 +137,13 @@ impl Peer {
         self.state().delete_message(id);
     }
 
+    /// A person reacts to a message with these emojis, and takes all others back.
+    pub fn set_reactions(&self, id: &str, emojis: &[&str]) {
+        for message in self.state().messages.iter_mut().filter(|message| message.id == id) {
+            message.reactions = emojis.iter().map(|emoji| (*emoji).to_owned()).collect();
+        }
+    }
+
     /// A person deletes the first webhook: 404, code 10015.
     pub fn delete_webhook(&self) {
         self.state().delete_first();

@@ -43,6 +43,8 @@ pub struct Message {
     pub versions: Vec<Version>,
     /// True once deleted.
     pub deleted: bool,
+    /// The emojis with which a person has reacted.
+    pub reactions: Vec<String>,
 }
 
 impl Message {

@@ -50,6 +50,8 @@ endpoint: {{bearer_token_files: [{at}/token]}}
 discord: {{phone: {{webhook_url_file: {at}/webhook, extra_root_file: {at}/authority.pem}}}}
 alertmanagers: ['http://127.0.0.1:9093', 'http://{other}:9093']
 partner: {{url: 'http://{other}:19193', name: {name}, role: {role}}}
+reactions: true
+weekly_report: [phone]
 "
     )
 }

@@ -10,6 +10,7 @@ use gjallarhorn_router::ledger::rfc3339;
 use serde_json::json;
 
 use super::story::{Story, TOLD_WITHIN, Tally, report};
+use crate::reactions::{shown, silences};
 
 const FAULTS: usize = 50;
 /// So many happen to one pair, one after the other.
@@ -77,10 +78,6 @@ impl Fault {
             _ => pair.freeze(machine, part, is_on),
         })
     }
-
-    fn hides_router(self) -> bool {
-        self.parts().contains(&Part::Router) || self.links().contains(&Link::Partner)
-    }
 }
 
 /// One fault and the return. The troubles in `open` are repaired meanwhile; returns the new ones.
@@ -117,7 +114,8 @@ fn play(story: &mut Story, dice: &mut Dice, (fault, machine): (Fault, usize), op
     story.pass(lasts - story.now().saturating_sub(began).as_secs().min(lasts));
     let reports = story.rings(&format!("{}: alert router does not answer", NAMES[machine]));
     let reports = reports.iter().filter(|ring| ring.at > began).count();
-    if reports != usize::from(fault.hides_router()) {
+    // The other faults are no longer than a reboot.
+    if reports != usize::from(fault == Fault::FreezeLong) {
         story.tally.mistakes.push(format!("{fault:?} at {began:?}: the partner was reported {reports} times"));
     }
     new.push(story.break_pool(dice.chance(500), None));
@@ -160,6 +158,37 @@ fn with_faults(number: usize, seed: u64, faults: &[(Fault, usize)]) -> Result<Ta
         story.tally.mistakes.extend(rings.iter().map(|ring| format!("{muted} rang at {:?}", ring.at)));
     }
     Ok(story.judge(&format!("pair {number}")))
+}
+
+#[test]
+#[ignore = "needs root, Prometheus and Alertmanager"]
+fn a_reaction_acts_once_a_reboot_rings_nobody_and_a_return_reopens_nothing() -> Result<()> {
+    let mut story = Story::begin()?;
+    let [muted, first, second] = [(); 3].map(|()| story.break_pool(false, None));
+    story.pass(45);
+    let (message, alertmanager) =
+        (shown(&story.pair.phone, &Story::pool(muted))?, Pair::url(1, Part::Alertmanager, ""));
+    story.pair.phone.set_reactions(&message.id, &["🔕"]);
+    shown(&story.pair.phone, "Silenced in Alertmanager until")?;
+    story.pass(35);
+    assert_eq!(silences(&alertmanager)?, ["active"]);
+    for (repaired, seconds, reports) in [(first, 120, 0), (second, 343, 1)] {
+        story.note(format!("OFF for {seconds} s"));
+        Fault::Kill(None).set(&mut story.pair, 0, true)?;
+        story.pair.phone.set_reactions(&message.id, &[]);
+        story.repair(repaired);
+        story.pass(60);
+        assert_eq!(silences(&alertmanager)?, ["expired"]);
+        story.pass(seconds - 60);
+        Fault::Kill(None).set(&mut story.pair, 0, false)?;
+        story.pass(150);
+        if story.rings("").len() != 3 + reports {
+            story.tally.mistakes.push(format!("other rings than expected after {seconds} s"));
+        }
+    }
+    let weekly = story.pair.phone.messages().iter().filter(|message| message.content().contains("Weekly")).count();
+    assert_eq!((story.judge("reboots").mistakes, weekly), (Vec::new(), 1));
+    Ok(())
 }
 
 /// Half of the alerts begin at once, the others one after the other.

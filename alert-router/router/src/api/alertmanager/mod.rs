@@ -4,6 +4,7 @@ mod answer;
 mod silences;
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use anyhow::{Context as _, Result, anyhow, bail};
 use gjallarhorn_client::{Response, Settings};
@@ -12,6 +13,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
+use tokio::time::timeout;
 
 use super::{Api, Asked};
 use crate::config::{Access, Config, PartnerRole};
@@ -21,6 +23,10 @@ pub use answer::{Answer, Group, Silence};
 
 /// The largest answer.
 const LIMIT_BYTES: usize = 16 << 20;
+/// How long a person waits for the second Alertmanager of a pair, once the first has answered.
+const WAIT_FOR_COPY: Duration = Duration::from_millis(500);
+/// The same for an Alertmanager that may have other alerts.
+const WAIT_FOR_OTHER: Duration = Duration::from_secs(5);
 /// The path of the Watchdog alerts.
 const WATCHDOGS: &str = "/api/v2/alerts?filter=alertname%3D%22Watchdog%22";
 
@@ -95,19 +101,35 @@ impl Alertmanagers {
         Ok(all)
     }
 
-    /// The alerts of those Alertmanagers that answer.
+    /// Those Alertmanagers that answer, and their alerts. Further requests to them do not wait for one that hangs.
     ///
     /// # Errors
     /// None does.
-    pub(crate) async fn ask_any(&self) -> Result<Answer> {
-        let (mut all, mut failure) = (None::<Answer>, anyhow!("there is no Alertmanager"));
-        for server in &self.servers {
-            match get::<Vec<Group>>(server, "/api/v2/alerts/groups").await {
-                Ok(groups) => all.get_or_insert_default().groups.extend(groups),
+    pub(crate) async fn answering(&self) -> Result<(Alertmanagers, Answer)> {
+        let (servers, groups) = self.list("/api/v2/alerts/groups").await?;
+        Ok((Alertmanagers { servers, ..*self }, Answer { groups, ..Answer::default() }))
+    }
+
+    /// Asks all for a list at once. Returns those that answer soon after the first one, in their order, and the items of their lists.
+    async fn list<T: DeserializeOwned + Send + 'static>(&self, path: &'static str) -> Result<(Vec<Api>, Vec<T>)> {
+        let mut asking = JoinSet::new();
+        for (index, server) in self.servers.iter().cloned().enumerate() {
+            asking.spawn(async move { get::<Vec<T>>(&server, path).await.map(|items| (index, items)) });
+        }
+        let (mut lists, mut failure, mut wait) = (BTreeMap::new(), anyhow!("there is no Alertmanager"), Duration::MAX);
+        while let Ok(Some(asked)) = timeout(wait, asking.join_next()).await {
+            match asked? {
+                Ok((index, items)) => {
+                    lists.insert(index, items);
+                    wait = if self.one_is_enough { WAIT_FOR_COPY } else { WAIT_FOR_OTHER };
+                }
                 Err(error) => failure = error,
             }
         }
-        all.ok_or(failure)
+        if lists.is_empty() {
+            return Err(failure);
+        }
+        Ok((lists.keys().map(|index| self.servers[*index].clone()).collect(), lists.into_values().flatten().collect()))
     }
 
     /// The Watchdog alerts of those Alertmanagers that answer, also silenced ones.
@@ -154,14 +176,7 @@ impl Alertmanagers {
 
     /// The silences of those Alertmanagers that answer.
     async fn silences(&self) -> Result<Vec<silences::Listed>> {
-        let (mut all, mut failure) = (None::<Vec<_>>, anyhow!("there is no Alertmanager"));
-        for server in &self.servers {
-            match get::<Vec<silences::Listed>>(server, "/api/v2/silences").await {
-                Ok(listed) => all.get_or_insert_default().extend(listed),
-                Err(error) => failure = error,
-            }
-        }
-        all.ok_or(failure)
+        Ok(self.list("/api/v2/silences").await?.1)
     }
 
     /// Ends a silence at each Alertmanager, so that none sends the old state back to the person before it hears from the others.

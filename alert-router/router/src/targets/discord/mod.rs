@@ -8,6 +8,7 @@ mod graph;
 mod id;
 pub mod quotas;
 pub mod rate_limiter;
+pub mod reactions;
 pub mod request;
 pub mod response;
 mod setup;
@@ -18,6 +19,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
+use bytes::Bytes;
 use gjallarhorn_client::{Client, Method, Proxies, Settings};
 use gjallarhorn_engine::{Capabilities, Mentions, Severity, Target};
 use gjallarhorn_service::secret::{SecretFile, environment};
@@ -28,7 +30,7 @@ use super::section::check_each;
 use super::{BoxFuture, Section, TestMessage};
 use crate::secrets::Credentials;
 use crate::worker::Workers;
-use request::{Body, send};
+use request::{Body, exchange};
 use webhook_url::WebhookUrl;
 
 /// One Discord webhook.
@@ -93,21 +95,7 @@ impl Section for BTreeMap<String, Discord> {
     }
 
     fn start(&self, workers: &mut Workers) -> Result<()> {
-        let limiter = transport::restored_limiter(&workers.rate_limits, &workers.shared.clock);
-        for (name, discord) in self {
-            let client = discord.client(&workers.credentials).with_context(|| format!("discord.{name}"))?;
-            let webhook = transport::Webhook {
-                name: name.clone(),
-                url_file: discord.webhook_url_file.clone(),
-                thread: discord.thread_id,
-                secrets: workers.credentials.secrets.clone(),
-                client,
-                limiter: limiter.clone(),
-                shared: workers.shared.clone(),
-            };
-            workers.start(name, graph::WithGraphs::new(webhook));
-        }
-        Ok(())
+        start(self, workers).map(drop)
     }
 
     fn check<'a>(&'a self, credentials: &'a Credentials) -> BoxFuture<'a, Vec<(String, Result<String>)>> {
@@ -122,6 +110,27 @@ impl Section for BTreeMap<String, Discord> {
     ) -> BoxFuture<'a, Result<()>> {
         Box::pin(async move { self.get(name).context("no such target")?.send_test(test, credentials).await })
     }
+}
+
+/// Starts the workers, and returns their webhooks. Other requests through these keep the same rate limits.
+pub(crate) fn start(section: &BTreeMap<String, Discord>, workers: &mut Workers) -> Result<Vec<transport::Webhook>> {
+    let limiter = transport::restored_limiter(&workers.rate_limits, &workers.shared.clock);
+    let mut webhooks = Vec::new();
+    for (name, discord) in section {
+        let client = discord.client(&workers.credentials).with_context(|| format!("discord.{name}"))?;
+        let webhook = transport::Webhook {
+            name: name.clone(),
+            url_file: discord.webhook_url_file.clone(),
+            thread: discord.thread_id,
+            secrets: workers.credentials.secrets.clone(),
+            client,
+            limiter: limiter.clone(),
+            shared: workers.shared.clone(),
+        };
+        workers.start(name, graph::WithGraphs::new(webhook.clone()));
+        webhooks.push(webhook);
+    }
+    Ok(webhooks)
 }
 
 impl Discord {
@@ -172,7 +181,7 @@ impl Discord {
         message.content.extend(mentions.users.iter().map(|id| format!(" <@{id}>")));
         message.mentions = mentions;
         let (body, to) = (request::create(&message)?, url.create(!message.links.is_empty()));
-        self.request(Method::POST, &to, Some(body), credentials).await
+        self.request(Method::POST, &to, Some(body), credentials).await.map(drop)
     }
 
     /// Sends a request that must succeed. The error says what to do and contains no secret.
@@ -182,10 +191,10 @@ impl Discord {
         url: &gjallarhorn_service::secret::Secret,
         body: Option<Body>,
         credentials: &Credentials,
-    ) -> Result<()> {
-        let reason = match send(&self.client(credentials)?, method, url, body).await {
-            Ok(response) if (200..300).contains(&response.status) => return Ok(()),
-            Ok(response) => response::remedy(&response, &self.webhook_url_file),
+    ) -> Result<(response::Response, Bytes)> {
+        let reason = match exchange(&self.client(credentials)?, method, url, body).await {
+            Ok((response, body)) if (200..300).contains(&response.status) => return Ok((response, body)),
+            Ok((response, _)) => response::remedy(&response, &self.webhook_url_file),
             Err(failure) => failure.reason,
         };
         bail!("{}", credentials.secrets.scrub(&reason))

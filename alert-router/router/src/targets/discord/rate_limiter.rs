@@ -34,7 +34,7 @@ pub enum Route {
     Edit,
     /// `PATCH` of an older message (error 30046 when overdone).
     OldEdit,
-    /// `GET` of the webhook itself.
+    /// `GET` of the webhook or of one of its messages.
     Lookup,
 }
 
@@ -160,7 +160,9 @@ impl RateLimiter {
     /// Learns from the response to the last request of this route.
     pub fn learn(&mut self, now: Duration, webhook: &str, route: Route, response: &Response) {
         // Discord counts the 5 requests in 2 s when they arrive, which is later than they were sent.
-        if let Some(last) = self.recent.get_mut(webhook).and_then(VecDeque::back_mut) {
+        if route != Route::Lookup
+            && let Some(last) = self.recent.get_mut(webhook).and_then(VecDeque::back_mut)
+        {
             *last = now;
         }
         self.learn_bucket(webhook, route, response);

@@ -1,6 +1,6 @@
 //! One HTTP request to Discord, and the JSON body of a message, made with serenity's builders.
 //!
-//! Only this module uses serenity. Every request sets `allowed_mentions`, edits too, so that only the ids that the engine names
+//! Every request sets `allowed_mentions`, edits too, so that only the ids that the engine names
 //! are mentioned; without it Discord would parse mentions out of the text.
 
 use bytes::Bytes;
@@ -51,6 +51,16 @@ impl Body {
 /// # Errors
 /// [`NoResponse`].
 pub async fn send(client: &Client, method: Method, url: &Secret, body: Option<Body>) -> Result<Response, NoResponse> {
+    Ok(exchange(client, method, url, body).await?.0)
+}
+
+/// The same, with the body of the response.
+pub(super) async fn exchange(
+    client: &Client,
+    method: Method,
+    url: &Secret,
+    body: Option<Body>,
+) -> Result<(Response, Bytes), NoResponse> {
     let mut request = Request::new(method, url.reveal())?;
     if let Some(body) = body {
         request = request.header("content-type", &body.content_type)?.body(body.bytes);
@@ -58,11 +68,11 @@ pub async fn send(client: &Client, method: Method, url: &Secret, body: Option<Bo
     match client.send(request).await {
         Ok(response) => {
             let header = |name: &str| response.headers.get(name).and_then(|value| value.to_str().ok());
-            Ok(Response::read(response.status, header, &response.body))
+            Ok((Response::read(response.status, header, &response.body), response.body))
         }
         // The body was too large, but the status is known and that is enough.
         Err(error) => match error.status() {
-            Some(status) => Ok(Response { status, ..Response::default() }),
+            Some(status) => Ok((Response { status, ..Response::default() }, Bytes::new())),
             None => Err(error.into()),
         },
     }
@@ -101,6 +111,11 @@ pub(super) fn graph(png: Bytes) -> Body {
     let json =
         serde_json::json!({"attachments": [{"id": 0, "filename": file.name}], "allowed_mentions": {"parse": []}});
     Body::form(json.to_string().as_bytes(), &file)
+}
+
+/// The body of an edit that changes only the text.
+pub(super) fn text(content: &str) -> Body {
+    Body::json(serde_json::json!({"content": content, "allowed_mentions": {"parse": []}}).to_string().into_bytes())
 }
 
 /// The same as [`edit`]. With `keeps_graph`, the file of the message stays unless there is a list.

@@ -24,7 +24,7 @@ const OLD: Duration = Duration::from_secs(3600);
 const DISCORD_EPOCH_MS: u64 = 1_420_070_400_000;
 
 /// The transport of one webhook.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Webhook {
     /// The target's name, for metrics.
     pub name: String,
@@ -81,8 +81,14 @@ impl Webhook {
         !self.combines() && self.url().is_ok_and(|url| self.limiter().ready_at(url.id(), route) <= now)
     }
 
+    /// Whether a new message can be sent now, and there is no storm.
+    pub(crate) fn has_room_for_message(&self) -> bool {
+        let now = self.shared.clock.monotonic();
+        !self.combines() && self.url().is_ok_and(|url| self.limiter().message_at(url.id(), Route::Create, false) <= now)
+    }
+
     /// Sends the body of a new message, or of an edit of the message `edits`.
-    pub(super) async fn request(&self, edits: Option<&str>, body: Body, buttons: bool) -> Delivery {
+    pub(crate) async fn request(&self, edits: Option<&str>, body: Body, buttons: bool) -> Delivery {
         let url = &match self.url() {
             Ok(url) => url,
             Err(reason) => return Outcome::Gone { reason }.into(),
@@ -113,7 +119,7 @@ impl Webhook {
     }
 
     /// Updates the rate limiter. Announced limits are written to the journal together with the outcome.
-    fn learn(&self, url: &WebhookUrl, route: Route, response: &Response) -> Vec<Entry> {
+    pub(super) fn learn(&self, url: &WebhookUrl, route: Route, response: &Response) -> Vec<Entry> {
         if response.status == 429 {
             self.shared.metrics.rate_limited(&self.name, response.scope.as_deref());
         }
@@ -144,7 +150,7 @@ impl Webhook {
         }
     }
 
-    fn url(&self) -> Result<WebhookUrl, String> {
+    pub(super) fn url(&self) -> Result<WebhookUrl, String> {
         let secret = self.secrets.get(&self.url_file).ok_or("the webhook URL was not read")?;
         WebhookUrl::parse(&secret, self.thread).map_err(|error| format!("{}: {error}", self.url_file))
     }
@@ -162,7 +168,7 @@ impl Webhook {
         self.shared.clock.wall().saturating_sub(Duration::from_millis(made)) >= OLD
     }
 
-    fn limiter(&self) -> std::sync::MutexGuard<'_, RateLimiter> {
+    pub(super) fn limiter(&self) -> std::sync::MutexGuard<'_, RateLimiter> {
         self.limiter.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
-use gjallarhorn_engine::{Capabilities, Target};
+use gjallarhorn_engine::{Capabilities, MailMessage, Target};
 use gjallarhorn_service::address::host_and_port;
 use gjallarhorn_service::clock::Timestamp;
 use gjallarhorn_service::config::Span;
@@ -180,7 +180,9 @@ impl Section for Option<Mail> {
         test: &'a TestMessage,
         credentials: &'a Credentials,
     ) -> BoxFuture<'a, Result<()>> {
-        Box::pin(async move { self.as_ref().context("no mail section")?.send_test(name, test, credentials).await })
+        Box::pin(
+            async move { self.as_ref().context("no mail section")?.send(name, &test.message.mail, credentials).await },
+        )
     }
 }
 
@@ -205,9 +207,10 @@ impl Mail {
         errors
     }
 
-    async fn send_test(&self, name: &str, test: &TestMessage, credentials: &Credentials) -> Result<()> {
+    /// Sends a mail that is no notification to the recipient `name`.
+    pub(crate) async fn send(&self, name: &str, content: &MailMessage, credentials: &Credentials) -> Result<()> {
         let to = self.to.get(name).context("no such recipient")?.parse()?;
-        let mail = message::write(&test.message.mail, &self.from.parse()?, &to, Timestamp::now().unix)?;
+        let mail = message::write(content, &self.from.parse()?, &to, Timestamp::now().unix)?;
         let server = SmtpServer::new(&self.server, credentials);
         let settings = server.settings().map_err(anyhow::Error::msg)?;
         match Session::new(&settings).deliver(&mail.envelope, &mail.bytes).await {

@@ -12,6 +12,7 @@ use nix::unistd::Group;
 use ring::rand::{SecureRandom as _, SystemRandom};
 use serde::{Deserialize, Serialize};
 
+use super::reactions;
 use crate::config::edit::{Edited, Left, edit};
 use crate::config::{self, Config};
 use crate::serve::reload::Source;
@@ -91,7 +92,10 @@ pub(super) fn changes(path: &Path, old: &Config, new: &Config, setup: &Setup) ->
             files.push(secret(&token, "the token with which alerts are sent to the router", &new_token()?)?);
         }
     }
-    let edited = edit(disk::read(path)?.as_deref().unwrap_or(HEADER), old, new);
+    let mut edited = edit(disk::read(path)?.as_deref().unwrap_or(HEADER), old, new);
+    if setup.adds_reactions {
+        edited.text = reactions::add(&edited.text)?;
+    }
     files.push(config_file(path, Some(edited.text.clone()))?);
     Ok((plan::needed(files), edited))
 }

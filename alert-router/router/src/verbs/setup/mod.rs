@@ -11,6 +11,7 @@ mod first_target;
 mod host;
 mod partner;
 mod questions;
+mod reactions;
 mod servers;
 mod service;
 
@@ -96,8 +97,10 @@ fn mend(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> R
 
 fn set_up(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<()> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let (mut new, mut setup) = (old.clone(), Setup { asks: !flags.yes, secrets: Vec::new(), folder, typed: None });
+    let (mut new, mut setup) =
+        (old.clone(), Setup { asks: !flags.yes, secrets: Vec::new(), folder, typed: None, adds_reactions: false });
     questions::ask_all(&mut new, &mut setup, options, flags)?;
+    setup.adds_reactions = setup.asks && reactions::ask(path, &new)?;
     let (changes, edited) = files::changes(path, old, &new, &setup)?;
     if !carry_out(path, &changes, flags)? {
         return Ok(());
@@ -119,7 +122,7 @@ fn undo(path: &Path, old: &Config, flags: &SetupOptions) -> Result<()> {
     let text = disk::read(path)?.unwrap_or_default();
     let kept = without_own_sections(&text, old);
     let edited = edit(&text, old, &kept);
-    let rest = Some(edited.text).filter(|rest| rest != HEADER && path.exists());
+    let rest = Some(reactions::remove(&edited.text)).filter(|rest| rest != HEADER && path.exists());
     let mut changes = vec![files::config_file(path, rest)?];
     let in_use = kept.secret_files();
     let is_own =

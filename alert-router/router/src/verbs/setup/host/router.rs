@@ -15,7 +15,7 @@ use crate::pages::access::{is_open, is_reachable};
 use crate::targets::setup::Setup;
 use crate::verbs::cli::{Options, SetupOptions};
 use crate::verbs::receiver;
-use crate::verbs::setup::{files, first_target, partner, questions};
+use crate::verbs::setup::{files, first_target, partner, questions, reactions};
 use crate::verbs::system::hostname;
 
 /// For how many seconds the Watchdog alert may be missing. With our route it arrives every one or two minutes.
@@ -24,10 +24,12 @@ const WATCHDOG_AFTER: u64 = 5 * 60;
 /// The new configuration, and its new secrets. Asks only if there is no target at all.
 pub(super) fn ask(path: &Path, old: &Config, options: &Options, flags: &SetupOptions) -> Result<(Config, Setup)> {
     let folder = path.parent().unwrap_or(Path::new("/")).to_owned();
-    let (mut new, mut setup) = (old.clone(), Setup { asks: false, secrets: Vec::new(), folder, typed: None });
+    let (mut new, mut setup) =
+        (old.clone(), Setup { asks: false, secrets: Vec::new(), folder, typed: None, adds_reactions: false });
     new.set_up_targets(&flags.target_flags(), &mut setup)?;
     if new.remote_targets().next().is_none() && !flags.yes {
         first_target::ask_until_set(&mut new, &mut setup)?;
+        setup.adds_reactions = reactions::ask(path, &new)?;
     }
     questions::ask_heartbeat(&mut new, &mut setup, flags)?;
     partner::set(&mut new, &mut setup, flags)?;

@@ -1,0 +1,96 @@
+//! Lays out a report as a silent Discord message and as a mail.
+
+use super::content::Content;
+use super::discord::{self, escape_and_cut};
+use super::line::{self, MAX_LINE};
+use super::message::{DiscordMessage, Embed, Field, MailMessage};
+use super::{escape, mail};
+use crate::policy::Severity;
+use crate::text::{clean, cut};
+
+/// The most lines of all sections together, so that a report fits one screen.
+const MAX_LINES: usize = 14;
+/// The most lines of one section.
+const MAX_SECTION: usize = 8;
+/// The most sections. With these limits, a report is within those of an embed.
+const MAX_SECTIONS: usize = 8;
+
+/// A line and some sections, all in plain text.
+#[derive(Clone, Debug)]
+pub struct Report(Content);
+
+impl Report {
+    /// A report with the mark of the `worst` fault that is seen. Without one, it is green only if `sees_all`.
+    pub fn new(text: &str, worst: Option<Severity>, sees_all: bool, footer: &str) -> Self {
+        let mark = match worst {
+            Some(severity) => line::mark(severity),
+            None if sees_all => line::RESOLVED,
+            None => line::UNKNOWN,
+        };
+        Self(Content {
+            line: line::with_mark(mark, &clean(text)),
+            subject: clean(text),
+            resolved: worst.is_none(),
+            is_grey: mark == line::UNKNOWN,
+            severity: worst.unwrap_or_default(),
+            footer: clean(footer),
+            ..Content::default()
+        })
+    }
+
+    /// Adds a section, unless it has no lines. The most important lines must come first, because the others may only be counted.
+    pub fn add(&mut self, heading: &str, lines: &[String]) {
+        if !lines.is_empty() && self.0.sections.len() < MAX_SECTIONS {
+            self.0.sections.push((clean(heading), lines.iter().map(|text| cut(&clean(text), MAX_LINE)).collect()));
+        }
+    }
+
+    /// Cuts the longest sections until all fit.
+    fn shortened(&self) -> Content {
+        let mut content = self.0.clone();
+        let total = |each: usize| self.0.sections.iter().map(|(_, lines)| lines.len().min(each)).sum::<usize>();
+        let each = (1..=MAX_SECTION).rfind(|each| total(*each) <= MAX_LINES).unwrap_or(1);
+        for (_, lines) in content.sections.iter_mut().filter(|(_, lines)| lines.len() > each) {
+            let more = lines.split_off(each).len();
+            lines.push(format!("… and {more} more"));
+        }
+        content
+    }
+
+    /// Renders the Discord message.
+    pub fn discord(&self) -> DiscordMessage {
+        let escaped = |text: &String| escape_and_cut(text, MAX_LINE, escape::discord);
+        let field = |(heading, lines): &(String, Vec<String>)| Field {
+            name: escaped(heading),
+            value: lines.iter().map(escaped).collect::<Vec<_>>().join("\n"),
+            inline: false,
+        };
+        let embed = Embed {
+            fields: self.shortened().sections.iter().map(field).collect(),
+            ..discord::embed(&self.0, String::new())
+        };
+        DiscordMessage { content: escaped(&self.0.line), embed: Some(embed), silent: true, ..DiscordMessage::default() }
+    }
+
+    /// Renders the mail. `seed` becomes the local part of its Message-ID.
+    pub fn mail(&self, seed: String) -> MailMessage {
+        mail::report(&self.shortened(), seed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_sections_share_the_screen_and_names_stay_text() {
+        let mut report = Report::new("Report", None, true, "");
+        for count in [2, 50, 50] {
+            report.add("Pools", &vec![format!("<b>\n**{}", "_".repeat(500)); count]);
+        }
+        let fields = report.discord().embed.unwrap().fields;
+        assert_eq!(fields.iter().map(|field| field.value.lines().count()).collect::<Vec<_>>(), [2, 7, 7]);
+        assert!(fields[1].value.ends_with("and 44 more") && fields[1].value.len() <= 1024);
+        assert!(!fields[1].value.contains("**") && !report.mail(String::new()).html.contains("<b>"));
+    }
+}

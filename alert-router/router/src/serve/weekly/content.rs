@@ -1,0 +1,106 @@
+//! What the weekly report says.
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use gjallarhorn_engine::{Labels, Report, Severity, Timestamp};
+
+use super::numbers::{NO_DATA, Numbers};
+use crate::ledger::episodes;
+use crate::ledger::reader::LedgerReader;
+use crate::pages::Controls;
+use crate::pages::overview::{Overview, overview};
+use crate::pages::problems::{Problem, facts_about, problems, without_advice};
+use crate::shared::Shared;
+use crate::time::{day_and_time, formatted};
+
+const WEEK_MS: i64 = 7 * 24 * 3600 * 1000;
+
+/// The report about the last seven days.
+pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report {
+    let (shared, now) = (&controls.shared, controls.shared.clock.now());
+    let mut gaps = gaps(overview(controls).await);
+    let numbers = match controls.prometheus.as_ref() {
+        Some(prometheus) => Numbers::ask(prometheus.api()).await,
+        None => Ok(Numbers::default()),
+    };
+    let numbers = numbers.unwrap_or_else(|why| {
+        if gaps.is_empty() {
+            gaps.push(format!("Prometheus has not answered a query ({why})."));
+        }
+        Numbers::default()
+    });
+    let rang = ledger.if_quick(move |directory| episodes::rang(directory, now.0 - WEEK_MS)).await;
+    let open = problems(shared.engine().firing_groups());
+    let unsent = unsent(shared, &numbers.firing);
+
+    let seen = open.iter().filter(|problem| !problem.is_unknown()).map(|problem| problem.cause.severity);
+    let worst = seen.chain(unsent.iter().map(|_| Severity::Warning)).max();
+    let sees_all = gaps.is_empty() && numbers.is_complete() && rang.is_some() && !open.iter().any(Problem::is_unknown);
+    let line = line(open.len() + unsent.len(), rang.as_ref().map(Vec::len), sees_all);
+    let [from, to] = [now.0 - WEEK_MS, now.0].map(|at| formatted(at, "%-d %b"));
+    let mut report = Report::new(&line, worst, sees_all, &format!("{from} to {to}"));
+
+    let (muted, loud): (Vec<_>, Vec<_>) = open.iter().partition(|problem| is_muted_or_unknown(problem, now));
+    let describe = |Problem { cause, .. }: &Problem| {
+        format!("{} ({})", without_advice(cause.clone()).line, facts_about(cause, &now))
+    };
+    let maintenance = |(host, until)| format!("{host}: maintenance until {}", day_and_time(&until, &now));
+    gaps.extend(muted.into_iter().map(describe).chain(unsent));
+    gaps.extend(shared.engine().maintenance(now).map(maintenance));
+    report.add("Open", &loud.into_iter().map(describe).collect::<Vec<_>>());
+    report.add("Muted or unknown", &gaps);
+    report.add("What rang", &rang.map_or_else(|| vec![NO_DATA.to_owned()], counted));
+    for (heading, lines) in [("Pools", numbers.pools), ("Backups", numbers.backups), ("Hottest Pi", numbers.hottest)] {
+        report.add(heading, &if lines.is_empty() { vec![NO_DATA.to_owned()] } else { lines });
+    }
+    report
+}
+
+/// `Weekly report: 2 open, 5 rang, some data is missing`.
+fn line(open: usize, rang: Option<usize>, sees_all: bool) -> String {
+    let count = |count: usize| if count == 0 { "nothing".to_owned() } else { count.to_string() };
+    let rang = rang.map(|rang| format!(", {} rang", count(rang))).unwrap_or_default();
+    let missing = if sees_all { "" } else { "data is missing, " };
+    format!("Weekly report: {missing}{} open{rang}", count(open))
+}
+
+/// Why a fault might not be seen.
+fn gaps(overview: Overview) -> Vec<String> {
+    let mut gaps = overview.problems;
+    if gaps.is_empty() && overview.watchdog_age_seconds.is_none() {
+        gaps.push("No Watchdog alert has arrived.".to_owned());
+    }
+    gaps.extend(overview.hosts.iter().filter(|host| !host.up).map(|host| format!("{}: {NO_DATA}", host.name)));
+    gaps
+}
+
+fn is_muted_or_unknown(problem: &Problem, now: Timestamp) -> bool {
+    let group = &problem.cause;
+    problem.is_unknown() || group.acknowledged || group.suppression.is_some() || group.maintenance_until > Some(now)
+}
+
+/// The rules that fire in Prometheus and not here. The router never gets an alert that was silenced before it fired.
+fn unsent(shared: &Shared, firing: &[Labels]) -> Vec<String> {
+    let engine = shared.engine();
+    let kept = firing.iter().filter(|labels| Severity::of(labels) > Severity::Info && !engine.policy().drops(labels));
+    let mut names: BTreeSet<&String> = kept.filter_map(|labels| labels.get("alertname")).collect();
+    for labels in engine.firing_groups().iter().flat_map(|group| engine.firing_labels(&group.id)) {
+        names.retain(|name| labels.get("alertname") != Some(name));
+    }
+    names.into_iter().map(|name| format!("{name} fires, but Alertmanager has not sent it here")).collect()
+}
+
+/// One line for equal episodes: the critical ones first, then the most frequent.
+fn counted(episodes: Vec<(Severity, String)>) -> Vec<String> {
+    let mut counts = BTreeMap::new();
+    for episode in episodes {
+        *counts.entry(episode).or_insert(0) += 1;
+    }
+    let mut counts: Vec<_> = counts.into_iter().collect();
+    counts.sort_by_key(|((severity, _), count)| Reverse((*severity, *count)));
+    counts
+        .into_iter()
+        .map(|((_, text), count)| if count > 1 { format!("{text} ({count} times)") } else { text })
+        .collect()
+}
