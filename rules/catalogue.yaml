@@ -810,7 +810,7 @@ alerts:
       observed: |-
         label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < <<percent_free>>/100) < <<gibibytes>>
         or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 1.1*<<percent_free>>/100) < 1.1*<<gibibytes>>)and on(job,instance,device)(gjallarhorn:held{alertname="HostDiskFull"} >= <<for_seconds>> or gjallarhorn:held{alertname="HostDiskFull"}and on(alert_id)(gjallarhorn:alert:open{alertname="HostDiskFull"}and <<fired>>)))*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}
-        or gjallarhorn:term:mounts{mountpoint="/"}*3
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
         or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
         or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
         or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)

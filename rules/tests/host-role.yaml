@@ -112,7 +112,7 @@ tests:
               evidence: "fault 720 720 HostDiskReadOnly/warning/gjallarhorn-exporter/odin//\ninterval 60"
               summary: "odin: / has become read-only, nothing is saved there. Copy its data, then read dmesg"
               over: "odin: /, read-only alert cleared"
-              action: "Copy what you need before you reboot. Then look for errors of the disk: `sudo dmesg -T | tail -50`."
+              action: "Copy what you need before you reboot. Then read `sudo dmesg -T | tail -50`."
               description: Linux stops writing after an error. The disk or SD card may be failing.
               condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly) == 1
               runbook_url: /runbooks/HostDiskReadOnly

@@ -13,7 +13,7 @@ groups:
       # Of several mount points of a device, the one that its alert has already, or else `/`, or the one that the host role has.
       one_mount: |-
         ${mounts} * 4 and on (job, instance, alert_subject) ${open}
-        or ${mounts}{mountpoint="/"} * 3
+        or label_replace(node_filesystem_size_bytes{mountpoint="/"} * 3, "alert_subject", "/", "", "")
         or ${mounts} * 2 and on (device, mountpoint) host_filesystem_size_bytes
         or ${mounts}
       unmounted: |-
@@ -104,7 +104,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: {{ $labels.mountpoint }}, read-only alert cleared
           action: >-
-            Copy what you need before you reboot. Then look for errors of the disk: `sudo dmesg -T | tail -50`.
+            Copy what you need before you reboot. Then read `sudo dmesg -T | tail -50`.
           description: >-
             Linux stops writing after an error. The disk or SD card may be failing.
           runbook_url: /runbooks/HostDiskReadOnly

@@ -265,7 +265,7 @@ spec:
       - expr: |-
           label_join((min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 10/100) < 2
           or on(job,instance,device)(min by(job,instance,device)(gjallarhorn:term:system_space/2^30 and gjallarhorn:term:free_part < 1.1*10/100) < 1.1*2)and on(job,instance,device)gjallarhorn:held{alertname="HostDiskFull"} >= 300)*on(job,instance,device)group_left(alert_subject)topk by(job,instance,device)(1,gjallarhorn:term:mounts*4 and on(job,instance,alert_subject)gjallarhorn:current{alertname="HostDiskFull"}
-          or gjallarhorn:term:mounts{mountpoint="/"}*3
+          or label_replace(node_filesystem_size_bytes{mountpoint="/"}*3,"alert_subject","/","","")
           or gjallarhorn:term:mounts*2 and on(device,mountpoint)host_filesystem_size_bytes
           or gjallarhorn:term:mounts)^0,"alert_id","/","job","instance","device")
           or gjallarhorn:current{alertname="HostDiskFull"}and on(job,instance,alert_subject)(gjallarhorn:term:mounts and on(job,instance,device)gjallarhorn:term:free_part)
@@ -925,8 +925,8 @@ spec:
           severity: critical
       - alert: HostDiskReadOnly
         annotations:
-          action: 'Copy what you need before you reboot. Then look for errors of the disk:
-            `sudo dmesg -T | tail -50`.'
+          action: Copy what you need before you reboot. Then read `sudo dmesg -T | tail
+            -50`.
           condition: max by (job, instance, mountpoint) (host_filesystem_became_readonly)
             == 1
           description: Linux stops writing after an error. The disk or SD card may be failing.

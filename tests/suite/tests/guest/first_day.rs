@@ -1,7 +1,5 @@
 //! Disks that are already dying when SMART is set up. The real smartctl reads their answers from a file, because QEMU has no such disks.
 
-#![expect(clippy::print_stdout, reason = "a person reads the alerts")]
-
 use gjallarhorn_rig::chain::Prometheus;
 use gjallarhorn_rig::place::checkout;
 
