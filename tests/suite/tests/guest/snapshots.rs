@@ -37,7 +37,8 @@ fn overdue(guest: &Guest) -> Result<(Page, Vec<String>)> {
     let deadlines =
         text.lines().filter_map(|line| line.strip_prefix("backup_deadline_timestamp_seconds")?.rsplit_once(' '));
     let late = deadlines.filter(|(_, time)| time.parse::<f64>().is_ok_and(|time| time < now));
-    let late = late.map(|(labels, _)| labels.to_owned()).collect();
+    let mut late: Vec<String> = late.map(|(labels, _)| labels.to_owned()).collect();
+    late.sort();
     Ok((Page { text }, late))
 }
 
