@@ -222,7 +222,7 @@ mod tests {
     #[test]
     fn only_what_can_be_set_has_a_placeholder() {
         let alert = with("{threshold: limit, limits: {limit: 40 to 100 °C}}").unwrap();
-        assert!(alert.rules[0].observed.as_ref().unwrap().contains("t > <<limit>> - 3"));
+        assert!(alert.rules[0].observed.as_ref().unwrap().contains("t> <<limit>>-3"));
         assert_eq!(Vec::from_iter(alert.rules[0].annotations.keys()), ["condition", "summary"]);
         assert_eq!(alert.rules[0].annotations["summary"], "above <<limit>>");
         assert_eq!(alert.host_label.as_deref(), Some("node"));

@@ -111,7 +111,8 @@ impl<M: Machine> Host<M> {
         let mut commands = readme_blocks()?.concat();
         commands.retain(|command| command.starts_with("sudo apt install"));
         ensure!(commands.len() == 2, "README installs {commands:?}");
-        commands.iter().try_for_each(|command| self.types(command).map(drop))
+        // apt asks before it goes on if one of the named packages is installed already.
+        commands.iter().try_for_each(|command| self.types(&format!("echo y | {command}")).map(drop))
     }
 
     /// Runs the router's `setup` with the address of the Discord server. Alertmanager on this machine has its token already.
