@@ -69,7 +69,7 @@ pub enum Event {
     },
     /// A person works on a host. Messages about it are held back until then, and alerts that have ended by then are not sent at all.
     Maintenance {
-        /// The host, as messages call it.
+        /// The name of the host, as it appears in messages.
         host: String,
         /// The end of the work. A time that has passed ends it now.
         until: Timestamp,

@@ -22,7 +22,7 @@ pub use crate::time::{formatted, local, rfc3339, span, zone};
 #[derive(Debug, thiserror::Error)]
 pub enum LedgerError {
     /// There is no journal.
-    #[error("there is no journal at {}: the first start creates it; --state-dir names another folder", .0.display())]
+    #[error("there is no journal at {}: the first start creates it; --state-dir names another directory", .0.display())]
     Absent(PathBuf),
     /// SQLite's words.
     #[error("the journal cannot be read")]

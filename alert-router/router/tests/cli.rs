@@ -128,7 +128,7 @@ fn check_says_when_the_state_folder_cannot_be_made() {
     let below = state.join("router").display().to_string();
     let checked = router(&["check", "--config", &path, "--state-dir", &below]).output().expect("runs");
     assert_eq!(checked.status.code(), Some(1), "{}", words(&checked));
-    assert!(words(&checked).contains(&format!("{} is not a folder", state.display())), "{}", words(&checked));
+    assert!(words(&checked).contains(&format!("{} is not a directory", state.display())), "{}", words(&checked));
 }
 
 #[test]

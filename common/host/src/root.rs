@@ -194,7 +194,7 @@ impl Root {
             };
             links += 1;
             if links > LINKS_LIMIT {
-                let why = "its links go in a circle";
+                let why = "its symbolic links form a loop";
                 return Err(Failure::new(FailureKind::Refused, "follow", path).because(why));
             }
             if target.is_absolute() {

@@ -30,7 +30,7 @@ pub fn rule_files() -> impl Iterator<Item = (&'static str, &'static str, &'stati
 /// Where and how the files are written.
 #[derive(Clone, Debug, clap::Args)]
 pub struct Destination {
-    /// Folder to write to; created if it does not exist
+    /// Directory to write to; created if it does not exist
     #[arg(value_name = "FOLDER")]
     folder: PathBuf,
     /// URL at which browsers reach the router, for links to its runbooks
@@ -54,7 +54,7 @@ impl Destination {
         let folder = self.write(all.map(|(path, text)| (path, text.replace("runbook_url: /", &link))).collect())?;
         Ok(format!(
             "Wrote the alert rules. Add {folder}/*.yaml to `rule_files:` in prometheus.yml.\n\
-             The folders `house` (for other exporters) and `optional` have more.\n"
+             The directories `house` (for other exporters) and `optional` have more.\n"
         ))
     }
 

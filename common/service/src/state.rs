@@ -117,7 +117,7 @@ impl StateFile {
         match yaml_serde::from_slice(bytes) {
             Ok(Version { version, writer }) if version > self.version => {
                 let help = format!(
-                    "the newer version {writer} wrote it. Install that again: sudo apt install \
+                    "the newer version {writer} wrote it. Install that version again: sudo apt install \
                      ./gjallarhorn-exporter_{writer}_*.deb. Or delete the file, and lose what the exporter remembers in it"
                 );
                 Err(Failure::new(FailureKind::Unsupported, "load", self.path.display().to_string()).because(help))
@@ -234,7 +234,7 @@ mod tests {
         let newer = b"version: 3\nwriter: 9.0.1\nstate: {new: true}\n";
         std::fs::write(&file.path, newer).unwrap();
         let error = chain(&file.load_or_default::<u32>("numbers").unwrap_err());
-        let help = "the newer version 9.0.1 wrote it. Install that again: sudo apt install ./gjallarhorn-exporter_9.0.1_*.deb. ";
+        let help = "the newer version 9.0.1 wrote it. Install that version again: sudo apt install ./gjallarhorn-exporter_9.0.1_*.deb. ";
         assert!(error.contains(help) && error.contains("expected.yaml"), "{error}");
         assert_eq!(bounded::read(&file.path, 100).unwrap(), newer);
     }

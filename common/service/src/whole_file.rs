@@ -97,7 +97,7 @@ impl Draft {
         let mut file = created.map_err(|error| match error.kind() {
             ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
                 let folder = folder_of(&target).display();
-                io::Error::new(error.kind(), format!("no file can be created in the folder {folder}: {error}"))
+                io::Error::new(error.kind(), format!("no file can be created in the directory {folder}: {error}"))
             }
             _ => error,
         })?;
@@ -124,7 +124,7 @@ impl Draft {
         fs::rename(self.path(), &self.target).map_err(|error| match error.kind() {
             ErrorKind::ResourceBusy => io::Error::new(
                 error.kind(),
-                "the file is a mount point, which cannot be replaced safely. Mount its folder instead",
+                "the file is a mount point, which cannot be replaced safely. Mount its directory instead",
             ),
             _ => error,
         })?;

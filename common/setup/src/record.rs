@@ -81,7 +81,7 @@ impl<R: Copy + Serialize + DeserializeOwned> Record<R> {
                 path.display()
             )
         })?;
-        ensure!(record.version == VERSION, "a newer version wrote {}. Install that again", path.display());
+        ensure!(record.version == VERSION, "a newer version wrote {}. Install that version again", path.display());
         Ok(record)
     }
 

@@ -108,7 +108,7 @@ mod tests {
         let cron = error(&format!("{photos}    files: {{newest-in: /srv}}\n    cron: 30 2 31 2 *\n"));
         assert!(cron.starts_with("backup:") && cron.contains("never comes"), "{cron}");
         let day = error(&format!("{photos}    files: {{newest-in: /srv}}\n    usual-since: 25.12.2026\n"));
-        assert!(day.contains("`25.12.2026` is no day; expected one such as 2026-12-25"), "{day}");
+        assert!(day.contains("`25.12.2026` is not a date; expected one such as 2026-12-25"), "{day}");
         let both = error(&format!("{photos}    files: {{newest-in: /srv}}\n    cron: 30 2 * * *\n    every: 1h\n"));
         assert!(both.contains("either `every` or `cron`"), "{both}");
     }

@@ -145,7 +145,7 @@ impl Backup {
         let (before, _) = target.state();
         if reading.is_blank && before.has_backups() {
             let failure = Failure::new(FailureKind::Absent, "find", format!("the backups in {}", target.location));
-            return Err(failure.because("there were some, and now there is nothing at all; is the disk mounted?"));
+            return Err(failure.because("there were backups, and now there is nothing at all; is the disk mounted?"));
         }
         let mut state = TargetState::clone(&before);
         state.read_volumes(volumes, &reading, &target.plan, utc(now));

@@ -53,10 +53,13 @@ pub(crate) fn replay(options: &mut Options) -> anyhow::Result<Option<TempDir>> {
     if !options.root.is_file() {
         return Ok(None);
     }
-    let folder = tempfile::tempdir().context("create a temporary folder")?;
+    let folder = tempfile::tempdir().context("create a temporary directory")?;
     let root = folder.path().join("root");
     unpack(&options.root, &root).with_context(|| {
-        format!("--root {} is neither a folder nor an archive of `gjallarhorn-exporter record`", options.root.display())
+        format!(
+            "--root {} is neither a directory nor an archive of `gjallarhorn-exporter record`",
+            options.root.display()
+        )
     })?;
     (options.root, options.is_replay) = (root, true);
     options.state_dir.get_or_insert_with(|| folder.path().join("state"));
@@ -77,7 +80,7 @@ fn unpack(file: &Path, root: &Path) -> anyhow::Result<()> {
         match entry.header().entry_type() {
             EntryType::Regular | EntryType::Directory => {}
             EntryType::Symlink => links.push(path.clone()),
-            _ => bail!("{path:?} is neither a file, a folder nor a symbolic link"),
+            _ => bail!("{path:?} is neither a file, a directory nor a symbolic link"),
         }
         ensure!(path.is_relative() && entry.unpack_in(&root)?, "{path:?} is outside of the archive");
     }

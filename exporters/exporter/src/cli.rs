@@ -65,13 +65,13 @@ pub(crate) struct Options {
     /// File with TLS certificate and users, as other exporters have it [default: /etc/gjallarhorn/web.yaml, if it exists]
     #[arg(long = "web.config.file", value_name = "FILE", global = true)]
     pub(crate) web_config: Option<PathBuf>,
-    /// Folder with the /proc, /sys and /dev to read, such as those of the host in a container, or an archive of `record`
+    /// Directory with the /proc, /sys and /dev to read, such as those of the host in a container, or an archive of `record`
     #[arg(long, value_name = "FOLDER", default_value = "/", global = true)]
     pub(crate) root: PathBuf,
     /// Whether the root was an archive.
     #[arg(skip)]
     pub(crate) is_replay: bool,
-    /// Folder for data that is kept over a restart [default: StateDirectory= of systemd, else /var/lib/gjallarhorn]
+    /// Directory for data that is kept over a restart [default: StateDirectory= of systemd, else /var/lib/gjallarhorn]
     #[arg(long, value_name = "FOLDER", global = true)]
     pub(crate) state_dir: Option<PathBuf>,
     /// Log this level and above: error, warn, info, debug or trace [default: info for serve, otherwise error]
@@ -158,11 +158,11 @@ pub(crate) enum Verb {
         #[arg(value_name = "ROLE", value_parser = registry::names())]
         role: Option<String>,
     },
-    /// Tell whether a node can be stopped without stopping the cluster
+    /// Report whether a node can be stopped without stopping the cluster
     ///
     /// Prints one sentence with the reason. Exit code 0 for yes, 1 for no, 3 if it is unknown. Asks the service on this
-    /// machine; without one, checks the members once. After a yes, no other node gets one until this node was down, at
-    /// most for five minutes.
+    /// machine; without a service, checks the members once. After one node is approved, other nodes are refused until that node has
+    /// been down, or for five minutes at most.
     SafeToStop {
         /// The node: its host name, address or member id
         #[arg(value_name = "NODE")]
@@ -174,10 +174,10 @@ pub(crate) enum Verb {
         #[arg(long, value_name = "TIME", default_value = "30m", requires = "wait", value_parser = timeout)]
         timeout: Duration,
     },
-    /// Set up the service on this host: the rights that its roles need, and the backups to watch
+    /// Set up the service on this host: the permissions that its roles need, and the backups to watch
     ///
-    /// Says what this host has and what the service needs to read it, asks, and does it: a drop-in for the unit, backups in
-    /// the configuration file, a restart. Prints the scrape job for Prometheus. Can be run again at any time.
+    /// Shows what this host has and which permissions the service needs. After you confirm, writes a drop-in for the unit, adds backups to
+    /// the configuration file, and restarts the service. Prints the scrape job for Prometheus. Can be run again at any time.
     Setup(SetupFlags),
     /// Read the health of the disks with smartctl, for the role smart; gjallarhorn-smart.timer runs this
     ///
@@ -194,9 +194,9 @@ pub(crate) enum Verb {
     },
     /// Run a backup job and record how it ended, for a backup that leaves no trace of its own
     Run(job::Job),
-    /// Write the alert rules for Prometheus to a folder
+    /// Write the alert rules for Prometheus to a directory
     Rules(Destination),
-    /// Write the dashboards for Grafana to a folder
+    /// Write the dashboards for Grafana to a directory
     Dashboards(Destination),
     /// Print the JSON Schema of the configuration file, for an editor
     Schema,

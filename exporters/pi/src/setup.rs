@@ -31,7 +31,7 @@ pub(crate) fn steps(setup: &mut Setup<'_>) -> Result<Vec<Step>, SetupError> {
         return if current(&path)?.as_ref() == Some(&text) { Ok(Vec::new()) } else { remove(setup) };
     }
     setup.print(&format!(
-        "\nThe service may not open /dev/{}, so it cannot see whether the CPU is throttled.{} It gets a rule of udev.\n",
+        "\nThe service may not open /dev/{}, so it cannot see whether the CPU is throttled.{} The device gets a udev rule.\n",
         device.name(),
         access::warning(device).map(|warning| format!(" {warning}")).unwrap_or_default(),
     ))?;

@@ -32,7 +32,7 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
     if !group.open {
         return match group.ending() {
             Ending::Recovered => None,
-            Ending::Removed => Some("What this alert was about was removed. No data has shown that it is healthy."),
+            Ending::Removed => Some("The subject of this alert was removed. No data has shown that it is healthy."),
             Ending::NoLongerReported => Some(
                 "Prometheus no longer reports this alert, and no data has shown that the fault is gone. Check it yourself.",
             ),
@@ -48,7 +48,7 @@ pub(super) fn description(group: &Group) -> Option<&'static str> {
                 "Prometheus no longer scrapes the source of this alert, so the fault may still be there."
             }
             Some(Scrape::NoAnswer) => {
-                "Prometheus does not tell the router whether it has data about this, so the fault may still be there."
+                "Prometheus does not report whether it has data about this, so the fault may still be there."
             }
             _ => "Prometheus has stopped sending this alert, so the fault may still be there.",
         },

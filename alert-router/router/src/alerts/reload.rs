@@ -56,7 +56,9 @@ pub async fn reload(api: Option<&Api>, folder: &Path, files: &[RuleFile]) -> Rem
             Ok((Some(Difference::Twice(one, other)), _)) => {
                 format!("Prometheus loads both {one} and {other}. {advice}")
             }
-            Ok((_, true)) if told == Told::Not => "reload Prometheus: it does not take that request here".to_owned(),
+            Ok((_, true)) if told == Told::Not => {
+                "reload Prometheus: it does not accept reload requests here".to_owned()
+            }
             Ok((_, true)) => {
                 "Prometheus has kept its old rules. See why: promtool check config /etc/prometheus/prometheus.yml"
                     .to_owned()

@@ -47,7 +47,7 @@ async fn in_prometheus(source: &Source, api: &Api, loaded: &Loaded) -> Result<Ve
             Some(Verdict::NotInForce.because(format!("Prometheus has other settings. {APPLY}")))
         }
         Some(Difference::Twice(one, other)) => Some(Verdict::NotInForce.because(format!(
-            "Prometheus loads both {one} and {other}. Keep only the folder of `alerts apply` in its `rule_files`"
+            "Prometheus loads both {one} and {other}. Keep only the directory of `alerts apply` in its `rule_files`"
         ))),
     };
     Ok(verdict.into_iter().chain(doubts(source, Some(api)).await?).collect())

@@ -80,7 +80,7 @@ impl Partner {
             ),
             (
                 is_local && own().any(|(_, own)| Some(own) == port.as_deref()),
-                "partner.url: this is the address of this router. Write that of the other one",
+                "partner.url: this is the address of this router. Write the address of the other router",
             ),
             (
                 url.is_some()

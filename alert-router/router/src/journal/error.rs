@@ -21,7 +21,7 @@ pub enum JournalError {
     Deleted,
     /// A newer version of this program has written the file, and this one would lose what it does not know.
     #[error(
-        "{file} was written by the newer version {version}. Install that again: sudo apt install \
+        "{file} was written by the newer version {version}. Install that version again: sudo apt install \
          ./gjallarhorn-router_{version}_*.deb. Or delete the journal, and lose its history and what was not sent yet: \
          sudo rm {file}*"
     )]

@@ -45,7 +45,7 @@ pub(super) fn effect(group: &FiringGroup) -> String {
     let which =
         if is_partly_known(group) { " Only the alerts without data are closed; the others keep firing." } else { "" };
     format!(
-        "Close it only if the thing was removed on purpose. The message will say \"removed\", not that it is healthy. If the fault is \
+        "Close it only if its subject, such as a pool, was removed on purpose. The message will say \"removed\", not that it is healthy. If the fault is \
          seen again, the alert fires again.{which}"
     )
 }

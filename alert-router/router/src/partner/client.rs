@@ -70,8 +70,8 @@ impl PartnerClient {
         let response = self.api.get(path).await?;
         match response.status {
             200 => Ok(response),
-            401 | 403 => bail!("it refuses the token. Give both routers the same, or set `partner.access`"),
-            404 => bail!("it is no router, or one of a release that knows no partner"),
+            401 | 403 => bail!("it refuses the token. Give both routers the same token, or set `partner.access`"),
+            404 => bail!("it is not a router, or its release does not support a partner"),
             status => bail!("it answers with status {status}"),
         }
     }

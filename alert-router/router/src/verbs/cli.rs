@@ -65,7 +65,7 @@ pub struct Options {
     /// File with TLS certificate and users, as other exporters have it [default: /etc/gjallarhorn/web.yaml, if it exists]
     #[arg(long = "web.config.file", value_name = "FILE", global = true)]
     pub web_config: Option<PathBuf>,
-    /// Folder of the journal, instead of the file's `state_dir`
+    /// Directory of the journal, instead of the file's `state_dir`
     #[arg(long, value_name = "FOLDER", global = true)]
     pub state_dir: Option<PathBuf>,
     /// Listen beyond this machine without a token or password: anyone who reaches the address can ring your phone
@@ -85,7 +85,7 @@ pub struct Options {
 pub enum Verb {
     /// Receive alerts and send them to the targets; this is also what runs without a command
     Serve,
-    /// Set up this machine to monitor the hosts that you name, or without hosts only the router, and ring your phone
+    /// Set up this machine to monitor the hosts that you name, and send a test alert. Without hosts, set up only the router
     ///
     /// With hosts, it checks their exporters, offers to install Prometheus and Alertmanager, and configures them, the router and
     /// Grafana. It shows each change before it makes it. Then a test alert goes from Prometheus to your phone.
@@ -96,15 +96,15 @@ pub enum Verb {
     /// Run it again to change something: what you wrote yourself is kept. A flag answers a question beforehand. Secrets are read
     /// from files, because other users can see the flags of a program.
     Setup(SetupOptions),
-    /// Check the configuration, the state folder and every secret, and connect to every target
+    /// Check the configuration, the state directory and every secret, and connect to every target
     ///
     /// Nothing is sent. With the URLs of Prometheus and Alertmanager it also finds the usual mistakes there, prints the
     /// lines that correct them, and asks the running router whether their Watchdog alert arrives. It may wait two minutes for
-    /// that. What it cannot see is called "not checked". Exit code 0 if nothing failed, 1 if something did, 2 if the file is bad.
+    /// that. A step that it cannot verify is reported as "not checked". Exit code 0 if nothing failed, 1 if something did, 2 if the file is bad.
     Check(CheckOptions),
-    /// Say what happened to an alert: when it was received, what was decided, and each attempt to send it
+    /// Show what happened to an alert: when it was received, what was decided, and each attempt to send it
     ///
-    /// Reads the journal, beside a running router or without one. What happened in the last 10 seconds may not be in it yet.
+    /// Reads the journal, whether or not the router is running. What happened in the last 10 seconds may not be in it yet.
     Explain {
         /// Alertname, fingerprint, or the delivery id at the end of a message [default: what went wrong lately]
         what: Option<String>,
@@ -119,22 +119,22 @@ pub enum Verb {
     },
     /// Hold the messages about a host while you work on it
     ///
-    /// Alerts that have ended by then are not sent. What is still wrong is sent in one message. Asks the router on this machine, with
+    /// Alerts that end during the maintenance are not sent. The others follow in one message. Asks the router on this machine, with
     /// the token of its configuration, so run it with sudo.
     Maintenance {
-        /// The host, as messages call it
+        /// The name of the host, as it appears in messages
         host: String,
         /// How long: 30m, 2h; 0s ends it now
         time: String,
     },
-    /// Close an unknown alert about a thing that you removed on purpose
+    /// Close an unknown alert about a pool, backup or host that you removed on purpose
     ///
-    /// An alert is unknown while there is no data about its fault. Its message then says "removed", not that it is healthy. If the
-    /// fault is seen again, it fires again. Asks the router on this machine, so run it with sudo.
+    /// An alert is unknown while there is no data about its fault. The message of a closed alert says "removed", not "healthy". If the
+    /// fault is seen again, the alert fires again. Asks the router on this machine, so run it with sudo.
     Close {
-        /// The id of the alert, or words that all name it: host, alertname, the value of a label [default: list the unknown alerts]
+        /// The id of the alert, or words that all match it: host, alertname, the value of a label [default: list the unknown alerts]
         what: Vec<String>,
-        /// Close all alerts that the words name, if there are several
+        /// Close all alerts that match the words, if there are several
         #[arg(long, requires = "what")]
         all: bool,
     },
@@ -157,19 +157,19 @@ pub enum Verb {
     },
     /// Send one message of each severity, marked as a test: does your phone ring?
     ///
-    /// Exit code 0 if every target took every message, 1 if one did not or if there is no target.
+    /// Exit code 0 if every target accepted every message, 1 if one did not or if there is no target.
     SendTest {
         /// Names of targets in the configuration [default: all]
         #[arg(value_name = "TARGET")]
         targets: Vec<String>,
     },
-    /// List all alerts with their thresholds, waiting times and severities, or apply your settings of them
+    /// List all alerts with their thresholds, waiting times and severities, or apply your alert settings
     ///
     /// The settings are in /etc/gjallarhorn/alerts.yaml. Exit code 1 if they are not in force, 2 if the file is bad.
     Alerts(AlertsOptions),
-    /// Write the alert rules for Prometheus to a folder
+    /// Write the alert rules for Prometheus to a directory
     Rules(Destination),
-    /// Write the dashboards for Grafana to a folder
+    /// Write the dashboards for Grafana to a directory
     Dashboards(Destination),
     /// Print the JSON Schema of the configuration file, for an editor
     Schema,
@@ -187,9 +187,9 @@ pub enum Verb {
 // `Verb` was released as an exhaustive enum, so newer verbs are here. A doc comment would replace the text of `--help`.
 #[derive(Clone, Debug, Subcommand)]
 pub(super) enum NewerVerb {
-    /// Show the hosts and their versions, what is open, and when alerts were last proven to arrive
+    /// Show the hosts and their versions, the open alerts, and when alerts were last proven to arrive
     ///
-    /// Asks the router on this machine, so run it with sudo. Exit code 0 if it answers, whatever is open.
+    /// Asks the router on this machine, so run it with sudo. Exit code 0 if the router answers, even while alerts are open.
     #[command(display_order = 2)]
     Status {
         /// Print JSON
@@ -226,7 +226,7 @@ pub enum AlertsVerb {
     ///
     /// An invalid file changes nothing.
     Apply {
-        /// Folder from which Prometheus loads *.yaml; created if it does not exist
+        /// Directory from which Prometheus loads *.yaml; created if it does not exist
         #[arg(value_name = "FOLDER", default_value = crate::alerts::FOLDER)]
         folder: PathBuf,
         /// Replace files of the same names that this command has not written
@@ -240,7 +240,7 @@ pub enum AlertsVerb {
 /// Flags of `check`.
 #[derive(Clone, Debug, Default, Args)]
 pub struct CheckOptions {
-    /// Check only the file, the state folder and the secrets; connect to nobody
+    /// Check only the file, the state directory and the secrets; open no connection
     #[arg(long, conflicts_with_all = ["prometheus", "alertmanager"])]
     pub offline: bool,
     /// Prometheus, such as http://127.0.0.1:9090: does it scrape every exporter once, and are the rules loaded? [default: the
@@ -267,7 +267,7 @@ pub struct SetupOptions {
     /// URL at which your phone reaches this router, for the buttons in a message [default: by this machine's address]
     #[arg(long, value_name = "URL")]
     pub external_url: Option<String>,
-    /// A second machine that monitors the same hosts, and sends what this one does not. Set this one up first
+    /// A second machine that monitors the same hosts, and sends the alerts that this machine does not. Set up this machine first
     #[arg(long, value_name = "HOST")]
     pub partner: Option<String>,
     /// This is the second machine, and --partner names the first
@@ -276,7 +276,7 @@ pub struct SetupOptions {
     /// File with the token of the partner
     #[arg(long, value_name = "FILE", requires = "partner")]
     pub token_file: Option<PathBuf>,
-    /// Only report when the router on this machine stops to answer; needs no Prometheus here
+    /// Only report when the router on HOST stops answering; needs no Prometheus here
     #[arg(long, value_name = "HOST", conflicts_with_all = ["hosts", "remove", "partner"])]
     pub witness: Option<String>,
     // These fields were released. They take the values of flags that the kinds declare, and `target_flags` gives them back.
@@ -304,7 +304,7 @@ pub struct SetupOptions {
     /// The flags of each kind of target.
     #[command(flatten)]
     pub targets: TargetFlags,
-    /// File with a URL that is requested every minute while the router works, at a service that alerts you when that stops
+    /// File with the URL of a heartbeat service. The router requests it every minute, and the service alerts you when the requests stop
     #[arg(long, value_name = "FILE")]
     pub heartbeat_url_file: Option<PathBuf>,
     /// Ask nothing: set up what the flags say

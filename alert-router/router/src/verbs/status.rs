@@ -39,9 +39,9 @@ fn text(overview: &Overview) -> String {
     });
     let chain = match overview.watchdog_age_seconds {
         Some(seconds) => {
-            format!("The way from Prometheus was last proven {} ago, by the Watchdog alert.", age(seconds))
+            format!("The path from Prometheus was last proven {} ago, by the Watchdog alert.", age(seconds))
         }
-        None => "The way from Prometheus was not proven since the router started.".to_owned(),
+        None => "The path from Prometheus was not proven since the router started.".to_owned(),
     };
     let router = section(&format!("Router {}", overview.version), [chain].into_iter().chain(overview.problems.clone()));
     format!("{title}\n{}{}{router}", section("Open", open), section("Hosts", hosts))

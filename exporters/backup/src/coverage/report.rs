@@ -131,15 +131,15 @@ fn advice(reason: Reason) -> &'static str {
             "The dataset above it is replicated, and this one is not. Send it too, as with syncoid --recursive."
         }
         Reason::HostPath => {
-            "Velero skips hostPath volumes, MicroK8s' default storage. Back up the folder on its node, or move the claim to OpenEBS."
+            "Velero skips hostPath volumes, MicroK8s' default storage. Back up the directory on its node, or move the claim to OpenEBS."
         }
         Reason::Excluded => {
-            "The backup of a folder above it leaves it out. Check excludes, --one-file-system, links and rights."
+            "The backup of a parent directory leaves it out. Check excludes, --one-file-system, links and permissions."
         }
         Reason::Unreadable => {
-            "A target that may hold it is damaged or has not been read, or the list of datasets has not. See above."
+            "A target that may hold it is damaged or has not been read, or the datasets have not been listed. See above."
         }
-        Reason::HoldsBackups => "A repository is in it. If nothing else is, mark it as scratch.",
+        Reason::HoldsBackups => "It contains a repository. If it contains nothing else, mark it as scratch.",
         Reason::Elsewhere => {
             "It seems to be copied by something that this exporter does not see. Add a target for that job, with `covers: NAME`."
         }
@@ -156,7 +156,7 @@ fn advice(reason: Reason) -> &'static str {
             "Its backup may be on the same disks. Add `pool: POOL` or `pool: HOST:POOL` to the target, or `offsite: true`."
         }
         Reason::Mount => {
-            "A backup of the folder above it may not enter other file systems. Give its mount point to the backup program."
+            "A backup of its parent directory may not enter other file systems. Give its mount point to the backup program."
         }
         Reason::Nothing => "",
     }

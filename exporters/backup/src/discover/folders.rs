@@ -1,4 +1,4 @@
-//! Restic repositories in the folders of this machine.
+//! Restic repositories in the directories of this machine.
 
 use std::collections::VecDeque;
 use std::fs;
@@ -48,7 +48,8 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
     while let Some((folder, depth)) = folders.pop_front() {
         seen += 1;
         if seen > MOST_FOLDERS || began.elapsed().as_secs() >= SECONDS {
-            let message = format!("folders: stopped at /{} after {} s", folder.display(), began.elapsed().as_secs());
+            let message =
+                format!("directories: stopped at /{} after {} s", folder.display(), began.elapsed().as_secs());
             lock(findings).unread.push(message);
             break;
         }
@@ -66,7 +67,7 @@ pub(super) fn search(paths: &Paths, findings: &Shared) {
         }
     }
     if let Some(first) = denied.first() {
-        let message = format!("{} folders, such as /{}: permission denied", denied.len(), first.display());
+        let message = format!("{} directories, such as /{}: permission denied", denied.len(), first.display());
         lock(findings).unread.push(message);
     }
 }

@@ -69,7 +69,7 @@ type Search = (&'static str, fn(&Paths, &Shared));
 
 const SEARCHES: [Search; 4] = [
     ("the timers of systemd and the files of cron", jobs::search),
-    ("the folders of this machine", folders::search),
+    ("the directories of this machine", folders::search),
     ("the snapshots of ZFS", zfs::search),
     ("the cluster", cluster::search),
 ];

@@ -83,7 +83,7 @@ fn repository(address: &str, jobs: &[&Job]) -> Proposal {
         );
     } else if password_file.is_none() {
         about.push(
-            "Add `password-file: FILE` below `repository`: without the password nobody sees that a backup is empty."
+            "Add `password-file: FILE` below `repository`: without the password the exporter cannot see that a backup is empty."
                 .to_owned(),
         );
     }

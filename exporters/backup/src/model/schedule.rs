@@ -35,7 +35,7 @@ impl Eq for Schedule {}
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ScheduleError {
     /// No cron expression.
-    #[error("`{0}` is no cron expression ({1}); expected five fields such as `30 2 * * *`")]
+    #[error("`{0}` is not a cron expression ({1}); expected five fields such as `30 2 * * *`")]
     Cron(String, String),
     /// No time zone.
     #[error(

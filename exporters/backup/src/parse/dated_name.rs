@@ -37,7 +37,7 @@ impl DatedName {
     /// The format has a letter that strftime does not know, or one that cannot be read back.
     pub fn new(format: &str) -> Result<DatedName, String> {
         let expected = "expected one such as `%Y-%m-%d` or `pg-%Y%m%d.dump`";
-        let wrong = |error| format!("`{format}` is no format of a name ({error}); {expected}");
+        let wrong = |error| format!("`{format}` is not a name format ({error}); {expected}");
         let sample = Timestamp::UNIX_EPOCH.to_zoned_datetime(TimeZone::UTC);
         let name = strtime::format(format, &sample).map_err(wrong)?;
         strtime::parse(format, name).map_err(wrong)?;

@@ -47,12 +47,12 @@ pub fn outcome(program: &str, code: i32) -> Outcome {
 pub fn meaning(program: &str, code: i32) -> Option<&'static str> {
     Some(match (program, code) {
         ("borg", 1) => {
-            "a file or folder could not be read, or changed while it was read. borg 1.4 tells these apart with \
+            "a file or directory could not be read, or changed while it was read. borg 1.4 tells these apart with \
              BORG_EXIT_CODES=modern"
         }
         ("borg", 100) | ("tar", 1) => "a file changed while it was read",
         ("borg", 105) => "a file may not be read",
-        ("borg", 107) => "a file or folder was not found",
+        ("borg", 107) => "a file or directory was not found",
         ("borg", 102..=112) | ("restic", 3) | ("rsync", 23) | ("zip", 18) => "some files could not be read or copied",
         ("rclone", 8 | 10) => "it stopped at its limit of bytes or time",
         ("restic", 10) => "the repository does not exist",

@@ -84,7 +84,7 @@ impl TryFrom<Keys> for Config {
         let (kind, path) = match (keys.marker, keys.canary, keys.newest_in) {
             (None, None, Some(_)) if keys.recursive && name.is_some() => {
                 return Err(
-                    "`name` chooses among the files of one folder, it cannot be used with `recursive`".to_owned()
+                    "`name` chooses among the files of one directory, it cannot be used with `recursive`".to_owned()
                 );
             }
             (None, None, Some(folder)) => (if keys.recursive { Kind::Tree } else { Kind::Folder }, folder),
@@ -95,7 +95,7 @@ impl TryFrom<Keys> for Config {
             (None, Some(file), None) => (Kind::Canary, file),
             _ => {
                 return Err(
-                    "expected one of `marker` (a file), `canary` (a file) and `newest-in` (a folder)".to_owned()
+                    "expected one of `marker` (a file), `canary` (a file) and `newest-in` (a directory)".to_owned()
                 );
             }
         };
@@ -205,7 +205,7 @@ impl Files {
     /// Says where a pattern belongs that was written into the path.
     fn with_advice(&self, failure: Failure) -> Failure {
         match failure.kind == FailureKind::Absent && self.config.location().contains(['*', '%']) {
-            true => failure.because("`newest-in` is the folder itself; write the pattern for its files as `name`"),
+            true => failure.because("`newest-in` is the directory itself; write the pattern for its files as `name`"),
             false => failure,
         }
     }

@@ -183,7 +183,7 @@ macro_rules! kinds {
                 let schedule = ScheduleKeys { every: keys.every, cron: keys.cron, timezone: keys.timezone };
                 schedule.parse(&TimeZone::UTC).map_err(|error| error.to_string())?;
                 let place = if keys.offsite == Some(true) { Place::Offsite } else { Place::Home };
-                let no_day = |text| format!("`{text}` is no day; expected one such as 2026-12-25");
+                let no_day = |text| format!("`{text}` is not a date; expected one such as 2026-12-25");
                 let usual_since = keys.usual_since.map(|text| text.parse().map_err(|_| no_day(text))).transpose()?;
                 let asset = keys.asset.map(|name| (name, place));
                 let mut sources = Vec::new();

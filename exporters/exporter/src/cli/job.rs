@@ -7,7 +7,7 @@ use clap::builder::PossibleValuesParser;
 use gjallarhorn_role_backup::parse::{exit_code, run::Event};
 
 const AFTER_HELP: &str = "\
-Write it in front of the command, in cron or in a systemd unit. The command keeps its output, its signals and its exit
+Put `run` in front of the backup command, in cron or in a systemd unit. The command keeps its output, its signals and its exit
 code, and it runs even if nothing can be recorded.
 
 Examples:

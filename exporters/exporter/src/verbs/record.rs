@@ -28,7 +28,7 @@ pub(super) fn run(options: &Options, paths: &Paths, file: &Path) -> anyhow::Resu
     }
     let (settings, recording) = (assembly::settings(options)?, Arc::new(Recording::default()));
     // The locks in the state folder belong to the running service.
-    let state = tempfile::tempdir().context("create a temporary folder")?;
+    let state = tempfile::tempdir().context("create a temporary directory")?;
     let paths = Paths { state: state.path().to_owned(), ..paths.clone() };
     let mut about = String::new();
     for role in ROLES.into_iter().filter(|role| options.roles.is_empty() || options.roles.iter().any(|one| one == role))

@@ -48,7 +48,11 @@ pub(super) fn run(options: &Options, paths: &Paths, node: &str, wait: Option<Dur
         |reply| {
             let Some(timeout) = wait.filter(|timeout| began.elapsed() < *timeout) else { return Ok(false) };
             if !std::mem::replace(&mut logged, true) {
-                tracing::warn!(answer = reply.sentence, timeout = span(timeout), "waiting for a yes");
+                tracing::warn!(
+                    answer = reply.sentence,
+                    timeout = span(timeout),
+                    "waiting until the node can be stopped"
+                );
             }
             pause()
         },

@@ -192,6 +192,6 @@ fn what_is_no_recording_is_refused_and_no_file_is_replaced() {
     let whole = fs::read(&file).expect("an archive");
     for damaged in [&whole[..whole.len() / 2], &whole[..whole.len() - 4], b"text", b""] {
         fs::write(&file, damaged).expect("written");
-        refused(&[once, node, root, &file], "is neither a folder nor an archive");
+        refused(&[once, node, root, &file], "is neither a directory nor an archive");
     }
 }

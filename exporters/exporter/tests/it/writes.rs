@@ -74,7 +74,7 @@ fn setup_says_why_it_cannot_replace_a_mount_point_or_a_file_in_a_read_only_folde
         refused 'exporter.yaml: the file is a mount point' setup
         umount $config
         mount --bind -o ro /etc/gjallarhorn /etc/gjallarhorn
-        refused 'no file can be created in the folder /etc/gjallarhorn: Read-only' setup"#,
+        refused 'no file can be created in the directory /etc/gjallarhorn: Read-only' setup"#,
     );
 }
 

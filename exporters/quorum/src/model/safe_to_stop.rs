@@ -274,7 +274,7 @@ fn other_stop_approved(member: &Member, cluster: &ClusterStatus, input: &Input) 
     let other = input.names.name_of(other);
     let ago = ago(age);
     format!(
-        "{other} may be stopping, it got a yes {ago}; ask again when {other} is back, or in five minutes if it was not stopped"
+        "{other} may be stopping, its stop was approved {ago}; ask again when {other} is back, or in five minutes if it was not stopped"
     )
 }
 

@@ -132,7 +132,7 @@ impl EtcdClient {
     fn check_access(&self, answers: &Answers, access: &Access) -> Result<(), Failure> {
         let failed = |kind, endpoint: &Endpoint| Failure::new(kind, "ask", format!("etcd at {endpoint}"));
         if let Some((endpoint, _)) = answers.iter().find(|(_, answer)| answer.is_ok()) {
-            let why = "it is a learner, which does not tell the members; wait until it is promoted";
+            let why = "it is a learner, which does not report the members; wait until it is promoted";
             return if self.members.is_empty() {
                 Err(failed(FailureKind::Unsupported, endpoint).because(why))
             } else {

@@ -107,10 +107,8 @@ impl Readings {
         let malformed = |error| failure(FailureKind::Malformed).because(error);
         match serde_json::from_slice(bytes).map_err(malformed)? {
             Version { version: VERSION } => serde_json::from_slice(bytes).map_err(malformed),
-            _ => {
-                Err(failure(FailureKind::Unsupported)
-                    .because("a newer version wrote it. Install that again, or delete it"))
-            }
+            _ => Err(failure(FailureKind::Unsupported)
+                .because("a newer version wrote it. Install that version again, or delete it")),
         }
     }
 

@@ -36,7 +36,7 @@ fn downgrade(host: &Host<Guest>) -> Result<()> {
     let page = tree::read(&checkout().join("docs/upgrade.md"))?;
     let command = runbook::section(&page, "## Downgrade").context("docs/upgrade.md says how to downgrade")?.join("\n");
     let said = host.types(&command.replace("apt install", "apt install -y"))?;
-    ensure!(said.contains("the newer version 99.0.0 wrote it. Install that again: "), "apt did not say why:\n{said}");
+    ensure!(said.contains("the newer version 99.0.0 wrote it. Install that "), "apt did not say why:\n{said}");
     ensure!(host.machine.shell(&format!("cat {state}"))?.starts_with("version: 99\n"), "the state was changed");
     host.types(&format!("sudo rm {state}"))?;
     host.wait_until_serving()

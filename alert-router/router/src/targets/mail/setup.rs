@@ -14,7 +14,7 @@ use crate::terminal::{ask, ask_secret, ask_yes, print};
 #[derive(Clone, Debug, Default, clap::Args)]
 #[group(skip)]
 pub struct Flags {
-    /// Mail server: HOST or HOST:PORT. Port 465 is TLS, every other one STARTTLS; on this machine neither
+    /// Mail server: HOST or HOST:PORT. Port 465 uses TLS, and other ports STARTTLS. A server on this machine uses neither
     #[arg(long, value_name = "SERVER", requires = "mail_to")]
     pub mail_server: Option<String>,
     /// Address that gets the alerts by mail

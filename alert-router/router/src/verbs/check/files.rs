@@ -13,7 +13,7 @@ use super::service_user::ServiceUser;
 use crate::config::Config;
 use crate::serve::reload::DEFAULT_FILE;
 
-/// Looks at the state folder and at all files, which this process has read already. `file` has the configuration.
+/// Looks at the state directory and at all files, which this process has read already. `file` has the configuration.
 pub(super) fn look(config: &Config, file: Option<&Path>, web_config: Option<&Path>, tally: &mut Tally) {
     let user = ServiceUser::find(file.is_none_or(|file| file == Path::new(DEFAULT_FILE)), &config.state_dir);
     let secrets = config.secret_files();
@@ -75,7 +75,7 @@ fn state(config: &Config, user: Option<&ServiceUser>) -> Result<String> {
     let folder = &config.state_dir;
     let there = folder.ancestors().find(|path| path.exists()).unwrap_or(Path::new("."));
     if !there.is_dir() {
-        bail!("{} is not a folder; name another one with `state_dir` or --state-dir", there.display());
+        bail!("{} is not a directory; name another one with `state_dir` or --state-dir", there.display());
     }
     // systemd makes the default folder for the service.
     let is_provided = user.is_some() && there != folder && *folder == Config::default().state_dir;
@@ -83,7 +83,7 @@ fn state(config: &Config, user: Option<&ServiceUser>) -> Result<String> {
         _ if may_write(there) || is_provided => {}
         Some(user) => bail!("the service's user {} cannot write to {}", user.name, there.display()),
         None => bail!(
-            "this user cannot write to {}; run this check as the router's user, or name another folder with `state_dir` or \
+            "this user cannot write to {}; run this check as the router's user, or name another directory with `state_dir` or \
              --state-dir",
             there.display()
         ),

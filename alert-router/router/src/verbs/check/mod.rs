@@ -45,11 +45,11 @@ use finding::{Finding, Tally};
 use server::Server;
 
 const ON_ZFS: &str = "\
-the journal is on a ZFS pool. If that pool hangs, the router cannot write, and may not tell you. Set `state_dir` to a folder on another
+the journal is on a ZFS pool. If that pool hangs, the router cannot write, and may not notify you. Set `state_dir` to a directory on another
 disk, or better run the router on another machine";
 
 const BESIDE_ZFS: &str = "\
-this machine has ZFS pools. If it hangs with one of them, nobody is left to tell you. Run the router on another machine; a Raspberry Pi
+this machine has ZFS pools. If a pool makes it hang, the router cannot notify you. Run the router on another machine; a Raspberry Pi
 is enough";
 
 /// Checks everything that can be checked without sending anything.

@@ -39,7 +39,7 @@ fn router(prometheus: &Prometheus) -> Option<Finding> {
     let routers: Vec<&Target> =
         ours(prometheus).filter(|target| target.labels.origin.job.contains(ROUTER_JOB)).collect();
     if routers.is_empty() {
-        let what = "no gjallarhorn-router is scraped, so nobody is told when it is down. Add this job to prometheus.yml, and reload it:";
+        let what = "no gjallarhorn-router is scraped, so no alert reports when it is down. Add this job to prometheus.yml, and reload it:";
         return Some(Finding::new(what, format!("scrape_configs:\n{}", scrape_job(ROUTER_JOB, 19193))));
     }
     let down = routers.iter().find(|target| target.health == "down")?;
@@ -66,8 +66,9 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
     let wrong: BTreeSet<&str> = prometheus.roles.iter().map(|series| series.metric.origin.job.as_str()).collect();
     for job in wrong.into_iter().filter(|job| !job.contains(JOB)) {
         let job = shown(job);
-        let what =
-            format!("the job `{job}` scrapes an exporter, but nobody is told when that is down. Rename the job:");
+        let what = format!(
+            "the job `{job}` scrapes an exporter, but no alert reports when that exporter is down. Rename the job:"
+        );
         findings.push(Finding::new(what, format!("- job_name: {JOB}-{job}")));
     }
     let ours: Vec<&Target> =

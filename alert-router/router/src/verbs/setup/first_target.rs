@@ -25,7 +25,7 @@ pub(super) fn ask_until_set(config: &mut Config, setup: &mut Setup) -> Result<()
     print(CHOICES);
     loop {
         let Some(answer) = ask_secret("URL, token or address", "none")? else {
-            bail!("nothing was changed: alerts need a place to go to");
+            bail!("nothing was changed: alerts need a target");
         };
         match take(config, setup, answer) {
             Ok(()) => return Ok(()),
@@ -49,7 +49,7 @@ fn take(config: &mut Config, setup: &mut Setup, answer: Secret) -> Result<()> {
         None if text.starts_with("xox") => config.slack.set_up(&Default::default(), &mut own),
         None if is_telegram => config.telegram.set_up(&Default::default(), &mut own),
         None if text.contains('@') => mail(config, &mut own, text),
-        None => bail!("This is no URL, which begins with https://, no token of a bot and no mail address."),
+        None => bail!("This is not a URL that begins with https://, a bot token or a mail address."),
     }?;
     setup.secrets = own.secrets;
     Ok(())

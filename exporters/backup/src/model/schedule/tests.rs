@@ -75,12 +75,12 @@ fn the_interval_is_that_of_the_next_two_runs() {
 #[test]
 fn what_is_no_schedule_is_refused_with_a_reason() {
     let error = |text: &str| Schedule::parse(text, &TimeZone::UTC).unwrap_err().to_string();
-    assert!(error("30 25 * * *").contains("`30 25 * * *` is no cron expression"), "{}", error("30 25 * * *"));
+    assert!(error("30 25 * * *").contains("`30 25 * * *` is not a cron expression"), "{}", error("30 25 * * *"));
     assert!(error("").contains("five fields"), "{}", error(""));
     assert!(error("CRON_TZ=Europe/Bärlin 0 3 * * *").contains("`Europe/Bärlin`"));
     assert!(error("0 3 31 2 *").contains("never comes"), "{}", error("0 3 31 2 *"));
-    assert!(error("0 , * * *").contains("is no cron expression"));
-    assert!(error("@every ten minutes").contains("is no cron expression"));
+    assert!(error("0 , * * *").contains("is not a cron expression"));
+    assert!(error("@every ten minutes").contains("is not a cron expression"));
 }
 
 /// The next four runs after Friday, 18 December 2026, 12:00, as day and time.

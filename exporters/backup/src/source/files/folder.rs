@@ -143,9 +143,9 @@ impl Filter {
     fn about_nothing(&self) -> String {
         let size = if self.min_size > 0 { " and `min-size`" } else { "" };
         match &self.name {
-            Some(name) => format!("Nothing matches `name: {}`{size}. The folder has:", name.as_str()),
-            None if self.min_size > 0 => "No backup has `min-size`. The folder has:".to_owned(),
-            None => "No file is a backup. Folders, logs and the like count only if `name` names them. The folder has:"
+            Some(name) => format!("Nothing matches `name: {}`{size}. The directory has:", name.as_str()),
+            None if self.min_size > 0 => "No backup has `min-size`. The directory has:".to_owned(),
+            None => "No file is a backup. Directories, logs and the like count only if they match `name`. The directory has:"
                 .to_owned(),
         }
     }

@@ -200,7 +200,7 @@ fn keys_that_do_not_belong_together_are_refused() {
         ("{marker: /a, newest-in: /b}", "expected one of `marker`"),
         ("{canary: /a, min-size: 5}", "belong to `newest-in`"),
         ("{newest-in: /a, recursive: true, name: '%Y'}", "cannot be used with `recursive`"),
-        ("{newest-in: /a, name: '%!'}", "is no format of a name"),
+        ("{newest-in: /a, name: '%!'}", "is not a name format"),
     ] {
         let error = config(keys).unwrap_err();
         assert!(error.contains(part), "{error}");

@@ -59,7 +59,7 @@ pub(super) fn walk(
                     if folders.len() < MOST_FOLDERS {
                         folders.push((changed(&metadata), entry.path()));
                     } else {
-                        left_out = Some(format!("{}: too many folders", current.display()));
+                        left_out = Some(format!("{}: too many directories", current.display()));
                     }
                 }
                 Ok(Some((entry, metadata))) => visit(&entry, &metadata),

@@ -122,7 +122,7 @@ fn by_file_times(listed: &Listed, now: Timestamp) -> Result<Reading, Failure> {
             Ok(Reading { gone, ..Reading::of_one(excerpt::item(backups, now)) })
         }
         None => Err(Failure::new(FailureKind::Unsupported, "read", "the times of snapshots")
-            .because("the server does not tell them; add `password-file`, and they are read from the snapshots")),
+            .because("the server does not report them; add `password-file`, and they are read from the snapshots")),
     }
 }
 
@@ -158,7 +158,7 @@ impl Restic {
     fn check_repository(&mut self) -> Result<(), Failure> {
         match self.store.get("config", FILE_LIMIT) {
             Err(failure) if failure.kind == FailureKind::Absent => Err(failure.because(
-                "there is no restic repository; is the disk mounted, and is it the folder that holds `config`?",
+                "there is no restic repository; is the disk mounted, and is it the directory that holds `config`?",
             )),
             _ => Ok(()),
         }

@@ -53,7 +53,7 @@ pub struct S3Address {
 pub enum AddressError {
     /// Neither a folder nor a server that is known.
     #[error(
-        "expected a folder (`/srv/restic`), `rest:http://HOST:8000/PATH/` or `s3:https://HOST/BUCKET/PREFIX`. \
+        "expected a directory (`/srv/restic`), `rest:http://HOST:8000/PATH/` or `s3:https://HOST/BUCKET/PREFIX`. \
          For `sftp:`, `rclone:` and others, record the runs of the job with `runs: {{}}` (`gjallarhorn-exporter discover \
          backup` shows how), or serve the repository as `rest:` with `rclone serve restic`. \
          For `b2:`, write `s3:https://s3.REGION.backblazeb2.com/BUCKET/PREFIX`"

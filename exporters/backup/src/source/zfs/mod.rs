@@ -58,7 +58,9 @@ impl TryFrom<String> for Name {
 
     fn try_from(name: String) -> Result<Name, String> {
         if name.is_empty() || name.starts_with('/') || name.ends_with('/') || name.contains('@') {
-            return Err(format!("`{name}` is no dataset; expected a name such as `tank/data`, as `zfs list` shows it"));
+            return Err(format!(
+                "`{name}` is not a dataset name; expected a name such as `tank/data`, as `zfs list` shows it"
+            ));
         }
         Ok(Name(name))
     }

@@ -19,7 +19,7 @@ pub(super) fn resolve<'a>(hosts: impl Iterator<Item = &'a str>) -> Result<BTreeS
             all.insert(network);
             continue;
         }
-        let wrong = || format!("`{}` is no address, no network and no known name", host.escape_debug());
+        let wrong = || format!("`{}` is not an address, a network or a known name", host.escape_debug());
         // The resolver would take `192.168.1` for 192.168.0.1.
         ensure!(host.contains(char::is_alphabetic), wrong());
         let found = gjallarhorn_client::addresses(host, 0).with_context(wrong)?;

@@ -106,7 +106,7 @@ fn of_node(machine: &Machine, kubernetes: &Kubernetes) -> Option<(SafeToStop, St
             format!("{name} has MicroK8s {snap}, but its Node still reports {kubelet}; {JOURNAL}")
         }
         _ if kubernetes.stopping.contains(&node.name) => format!(
-            "{name} may be stopping, it got a yes; ask again when {name} is back, or in five minutes if it was not stopped"
+            "{name} may be stopping, its stop was approved; ask again when {name} is back, or in five minutes if it was not stopped"
         ),
         _ => return None,
     };

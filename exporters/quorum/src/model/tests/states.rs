@@ -196,7 +196,11 @@ fn an_approved_stop_counts_as_a_stop() {
     let cluster = TestCluster::three().stop_approved('a');
     let status = cluster.status();
     assert_eq!((advice(&status).as_str(), status.safe_to_change), ("a+ b? c?", None));
-    assert!(status.advice[1].sentence.contains("a may be stopping, it got a yes 3 s ago"), "{:?}", status.advice[1]);
+    assert!(
+        status.advice[1].sentence.contains("a may be stopping, its stop was approved 3 s ago"),
+        "{:?}",
+        status.advice[1]
+    );
     // A standby that goes down while it is promoted is just as bad.
     let cluster = TestCluster::new(members("abc", "d", ""), 'a').stop_approved('d');
     assert_eq!(advice(&cluster.status()), "a? b? c? d+");

@@ -91,7 +91,7 @@ pub enum Unread {
     #[error("it is asleep")]
     Asleep,
     /// The disk or its bridge does not tell whether it is in standby.
-    #[error("it does not tell whether it is asleep")]
+    #[error("it does not report whether it is asleep")]
     ModeUnknown,
     /// smartctl does not know the USB bridge.
     #[error("smartctl does not know its USB bridge")]

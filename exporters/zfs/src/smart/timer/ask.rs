@@ -23,7 +23,7 @@ const REST: u64 = 6 * 3600;
 const WARM: i16 = 50;
 /// How often a device without SMART is tried again, and a disk in `wake` is woken.
 const DAY: u64 = 86_400;
-/// For so many seconds a disk that does not tell whether it is asleep is watched for a read or a write.
+/// For so many seconds a disk that does not report whether it is asleep is watched for a read or a write.
 const WATCH: u32 = 12;
 
 /// What all disks of a run share.
@@ -101,7 +101,7 @@ impl Run<'_> {
                 None => {}
             }
             if !self.is_in_use(device) {
-                let why = "it does not tell whether it is asleep, so it is read only while it is in use";
+                let why = "it does not report whether it is asleep, so it is read only while it is in use";
                 return Outcome::Left(State::Idle, why.to_owned());
             }
         }

@@ -46,7 +46,7 @@ struct Typed {
 
 impl Typed {
     fn read(text: &str) -> Result<Typed> {
-        let wrong = || format!("`{}` is no host. Write NAME, NAME:PORT or NAME=ADDRESS", text.escape_debug());
+        let wrong = || format!("`{}` is not a host name. Write NAME, NAME:PORT or NAME=ADDRESS", text.escape_debug());
         let (name, place) =
             text.trim().split_once('=').map_or((None, text.trim()), |(name, place)| (Some(name), place));
         ensure!(
@@ -186,7 +186,7 @@ mod tests {
         for text in
             ["odin:", "odin:0", "odin:99999", "=odin", "a=", "root@odin", "odin\n- x", "a b", "{{x}}=odin", "..."]
         {
-            assert!(Typed::read(text).unwrap_err().to_string().contains("is no host"), "{text}");
+            assert!(Typed::read(text).unwrap_err().to_string().contains("is not a host name"), "{text}");
         }
         let error = Typed::read("10.0.0.2").unwrap().name(None).unwrap_err();
         assert!(error.to_string().ends_with("NAME=10.0.0.2"), "{error}");

@@ -45,7 +45,7 @@ impl Missing {
                 Some(unit) => {
                     if let Some(taken) = ports::conflict(program)? {
                         print(&format!(
-                            "warning: {taken}. {name} starts only with another one in --web.listen-address.\n"
+                            "warning: {taken}. {name} starts only with another port in --web.listen-address.\n"
                         ));
                     }
                     missing.stopped.push(unit.name);

@@ -23,9 +23,9 @@ pub(super) const PAIR: &str = "The machines of a pair reach each other's Prometh
 pub(super) fn choose(program: &Program, has_partner: bool) -> Result<u16> {
     let Some(taken) = conflict(program)? else { return Ok(program.port) };
     if program.port != PROMETHEUS.port || is_taken(SPARE) {
-        bail!("nothing was changed: {taken}. Give that another port, and run this again");
+        bail!("nothing was changed: {taken}. Give that program another port, and run this again");
     } else if has_partner {
-        bail!("nothing was changed: {taken}. {PAIR}, so give that program another one, and run this again");
+        bail!("nothing was changed: {taken}. {PAIR}, so give that program another port, and run this again");
     }
     print(&format!("Prometheus gets port {SPARE}, because {taken}.\n"));
     Ok(SPARE)

@@ -101,7 +101,7 @@ fn a_name_that_matches_nothing_is_told_with_what_is_there() {
     write(&root.path().join("dumps/shop-1.sql"), "1", 1000);
     write(&root.path().join("dumps/shop-2.sql"), "1", 2000);
     let reading = reading(root.path(), "{newest-in: /dumps, name: 'db-*'}", ALL).unwrap();
-    assert_eq!(reading.notes, ["Nothing matches `name: db-*`. The folder has: shop-2.sql, shop-1.sql"]);
+    assert_eq!(reading.notes, ["Nothing matches `name: db-*`. The directory has: shop-2.sql, shop-1.sql"]);
     assert!(!reading.is_blank);
     let failure = read(root.path(), "newest-in: /dumps/*.sql").unwrap_err();
     assert!(gjallarhorn_service::failure::chain(&failure).contains("as `name`"));

@@ -62,7 +62,7 @@ fn summary(reading: &Reading) -> Vec<(&str, usize, Option<i64>, Option<u64>)> {
 fn a_mistake_in_the_configuration_says_what_is_expected() {
     let error = |text: &str| parse::<Config>("zfs", text).unwrap_err().to_string();
     assert!(error("dataset: /tank/data").contains("expected a name such as `tank/data`"));
-    assert!(error("dataset: tank@daily").contains("is no dataset"));
+    assert!(error("dataset: tank@daily").contains("is not a dataset name"));
     assert!(error("{dataset: tank, replica: usb}").contains("replica-of"));
     assert!(error("{}").contains("dataset"));
 }
