@@ -91,15 +91,7 @@ pub(crate) fn iso(at: Timestamp) -> String {
 
 /// Formats a duration, rounded down: `40 s`, `15 min`, `1 h 30 min`, `33 h`, `41 days`.
 pub(crate) fn duration(duration: Duration) -> String {
-    let seconds = duration.as_secs();
-    let (minutes, hours, days) = (seconds / 60, seconds / 3600, seconds / 86_400);
-    match seconds {
-        0..60 => format!("{seconds} s"),
-        60..3600 => format!("{minutes} min"),
-        3600..36_000 if minutes % 60 >= 5 => format!("{hours} h {} min", minutes % 60),
-        3600..172_800 => format!("{hours} h"),
-        _ => format!("{days} days"),
-    }
+    gjallarhorn_text::duration::spoken(duration.as_secs())
 }
 
 /// `1st`, `2nd`, `3rd`, `11th`.

@@ -2,6 +2,9 @@
 
 use std::net::IpAddr;
 
+pub(crate) use gjallarhorn_text::host::{bare, is_ip, short, without_port};
+use url::Url;
+
 /// The sender of a webhook whose path names none.
 pub const DEFAULT_SENDER: &str = "alertmanager";
 /// The name of the target that is the router's own page.
@@ -30,10 +33,12 @@ pub fn is_this_machine(host: &str) -> bool {
     host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
-/// The host in the label `instance`.
-pub(crate) fn without_port(instance: &str) -> &str {
-    match instance.rsplit_once(':') {
-        Some((host, port)) if port.bytes().all(|byte| byte.is_ascii_digit()) => host,
-        _ => instance,
-    }
+/// The host of a URL. An IPv6 address keeps its brackets.
+pub(crate) fn host_of(url: &str) -> Option<String> {
+    Some(Url::parse(url).ok()?.host_str()?.to_owned())
+}
+
+/// `HOST:PORT` of a URL.
+pub(crate) fn address(url: &str) -> Option<String> {
+    Some(format!("{}:{}", host_of(url)?, Url::parse(url).ok()?.port_or_known_default()?))
 }

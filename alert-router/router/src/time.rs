@@ -58,13 +58,7 @@ fn offsets(zone: &TimeZone, now: Timestamp) -> Zone {
 /// `4 s`, `12 min`, `3 h`.
 #[must_use]
 pub fn span(ms: i64) -> String {
-    match ms {
-        ..=999 => "less than 1 s".into(),
-        1_000..=119_999 => format!("{} s", ms / 1000),
-        120_000..=7_199_999 => format!("{} min", ms / 60_000),
-        7_200_000..=172_799_999 => format!("{} h", ms / 3_600_000),
-        _ => format!("{} days", ms / 86_400_000),
-    }
+    if ms < 1000 { "less than 1 s".into() } else { gjallarhorn_text::duration::rounded(ms.unsigned_abs() / 1000) }
 }
 
 #[cfg(test)]

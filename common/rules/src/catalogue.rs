@@ -5,9 +5,11 @@
 use std::collections::BTreeMap;
 
 use anyhow::{Context, Result, ensure};
+use gjallarhorn_text::duration::{NAMED, UNITS};
 use serde::{Deserialize, Serialize};
 
 use crate::alert::{self, Values};
+use crate::settings::SEVERITIES;
 use crate::source;
 
 const HEADER: &str = "\
@@ -27,6 +29,13 @@ const SUFFIXES: &[(&str, &[&str])] = &[
     ("seconds", &["seconds", "sec", "s"]),
     ("times", &["times", "x"]),
 ];
+
+/// The words that switch an alert on.
+pub const ON: &[&str] = &["on", "true", "yes", "enabled"];
+/// The words that switch an alert off.
+pub const OFF: &[&str] = &["off", "false", "no", "disabled"];
+/// The longest waiting time, in seconds.
+pub const MAX_WAIT: u64 = 30 * 86_400;
 
 /// All alerts.
 #[derive(Clone, Debug, Default, Deserialize, Serialize)]
@@ -120,8 +129,14 @@ impl Catalogue {
         Ok(yaml_serde::from_str(text)?)
     }
 
+    /// The file. `typed` gives the chart the words that the router reads, in quotes: Helm takes a plain `y` or `on` for `true`.
     pub(crate) fn text(&self) -> Result<String> {
-        Ok(format!("{HEADER}{}", yaml_serde::to_string(self)?))
+        let units = BTreeMap::from_iter(UNITS.iter().flat_map(|(names, ms)| names.iter().map(move |name| (name, ms))));
+        let (named, alerts) = (BTreeMap::from_iter(NAMED.iter().copied()), yaml_serde::to_string(self)?);
+        Ok(format!(
+            "{HEADER}typed:\n  enabled: {ON:?}\n  disabled: {OFF:?}\n  severities: {SEVERITIES:?}\n  \
+             max_wait: {MAX_WAIT}\n  named_times: {named:?}\n  milliseconds: {units:?}\n{alerts}"
+        ))
     }
 
     /// Adds the alerts of a source file.

@@ -26,6 +26,7 @@ use serde::{Deserialize, Deserializer};
 use crate::bounded;
 use crate::failure::{Failure, FailureKind};
 
+pub use amounts::seconds_in_any_order;
 pub use mistake::{KEY, nearest};
 pub use schema::schema;
 pub use units::{Size, Span};

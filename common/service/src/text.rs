@@ -11,12 +11,7 @@ pub fn ago(time: Duration) -> String {
 /// `3 s`, `12 min`, `2 h`, `41 days`: one unit, rounded down.
 #[must_use]
 pub fn span(time: Duration) -> String {
-    match time.as_secs() {
-        seconds @ 0..120 => format!("{seconds} s"),
-        seconds @ 120..7200 => format!("{} min", seconds / 60),
-        seconds @ 7200..172_800 => format!("{} h", seconds / 3600),
-        seconds => format!("{} days", seconds / 86_400),
-    }
+    gjallarhorn_text::duration::rounded(time.as_secs())
 }
 
 /// `5.5 GiB`: one decimal place.

@@ -1,6 +1,8 @@
 //! Finds the object that an alert is about in its labels: the pod, volume, disk or address that a person would name. It is never
 //! the address of the exporter that reported it.
 
+use gjallarhorn_text::host::{bare, is_ip};
+
 use super::reporter::{Reporter, is_of_reporter, namespace_of_prometheus};
 use super::thing::deployment_of;
 use crate::state::PackedLabels;
@@ -204,12 +206,12 @@ pub(crate) fn host(labels: &PackedLabels) -> Option<String> {
 /// The host's name, or its address if there is no name. The address of a pod is not one of a host.
 pub(crate) fn node(labels: &PackedLabels) -> Option<String> {
     if let Some(name) = HOST_LABELS.iter().find_map(|label| value(labels, label)) {
-        return Some(without_port(&name).to_owned());
+        return Some(bare(&name).to_owned());
     }
     let instance = value(labels, "instance").filter(|instance| !instance.contains("://"))?;
     // Of all exporters in pods, only the node exporter listens on the node's own address.
     let in_pod = value(labels, "pod").is_some_and(|pod| !pod.contains("node")) && is_address(&instance);
-    (!in_pod).then(|| without_port(&instance).to_owned())
+    (!in_pod).then(|| bare(&instance).to_owned())
 }
 
 /// Whether the label `pod` names a pod that Kubernetes reports about, and not the one that was scraped.
@@ -248,18 +250,9 @@ pub(super) fn without_scheme(text: &str) -> String {
     text.replace("https://", "").replace("http://", "").trim_end_matches('/').to_owned()
 }
 
-fn without_port(address: &str) -> &str {
-    match address.rsplit_once(':') {
-        Some((host, port)) if !port.is_empty() && port.bytes().all(|byte| byte.is_ascii_digit()) => {
-            host.trim_start_matches('[').trim_end_matches(']')
-        }
-        _ => address,
-    }
-}
-
 /// Whether this is an IP address and not a name.
 pub(super) fn is_address(instance: &str) -> bool {
-    without_port(instance).parse::<std::net::IpAddr>().is_ok()
+    is_ip(bare(instance))
 }
 
 #[cfg(test)]

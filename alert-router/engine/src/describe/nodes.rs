@@ -1,6 +1,6 @@
 //! The nodes that an alert is about, for a maintenance and for inhibit rules.
 
-use std::net::IpAddr;
+use gjallarhorn_text::host::short;
 use std::time::Duration;
 
 use super::host;
@@ -19,11 +19,7 @@ pub(crate) fn of(alert: &TrackedAlert) -> Vec<String> {
 
 /// The same in a form on which all reporters agree: `Odin.home.arpa` is `odin`.
 pub(crate) fn short_names(alert: &TrackedAlert) -> Vec<String> {
-    let short = |name: &String| match name.split_once('.') {
-        Some((first, _)) if name.parse::<IpAddr>().is_err() => first.to_ascii_lowercase(),
-        _ => name.to_ascii_lowercase(),
-    };
-    of(alert).iter().take(MAX_NODES).map(short).collect()
+    of(alert).iter().take(MAX_NODES).map(|name| short(name).to_ascii_lowercase()).collect()
 }
 
 /// By how much an alert may fire before the one that says best what is wrong with its node. That one comes within 14 minutes.

@@ -3,16 +3,13 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use gjallarhorn_rules::catalogue::Number;
+use gjallarhorn_rules::catalogue::{MAX_WAIT, Number, OFF, ON};
 use gjallarhorn_rules::settings::SEVERITIES;
-use gjallarhorn_service::config::Span;
-use serde::de::value::StrDeserializer;
-use serde::de::{self, Deserialize as _, DeserializeSeed, Deserializer, Visitor};
+use gjallarhorn_service::config::seconds_in_any_order;
+use serde::de::{self, DeserializeSeed, Deserializer, Visitor};
 
 use super::names::{shown, suggestion};
 
-/// The longest waiting time, in seconds.
-const MAX_WAIT: u64 = 30 * 86_400;
 /// The longest name of a host, pool or backup, in bytes.
 const MAX_NAME: usize = 253;
 
@@ -61,8 +58,8 @@ pub(super) fn once(seen: &mut BTreeSet<String>, key: &str) -> Result<String, Str
 /// `on` or `off`, in any of the usual words.
 pub(super) fn switch(text: &str) -> Option<bool> {
     match text.to_ascii_lowercase().as_str() {
-        "on" | "true" | "yes" | "enabled" => Some(true),
-        "off" | "false" | "no" | "disabled" => Some(false),
+        word if ON.contains(&word) => Some(true),
+        word if OFF.contains(&word) => Some(false),
         _ => None,
     }
 }
@@ -89,8 +86,7 @@ pub(super) fn number(what: &str, number: &Number, text: &str) -> Result<f64, Str
 
 /// A waiting time, in seconds.
 pub(super) fn wait(alert: &str, text: &str) -> Result<u64, String> {
-    let span = Span::<0, MAX_WAIT>::deserialize(StrDeserializer::<de::value::Error>::new(text));
-    span.map(|span| span.get().as_secs()).map_err(|_| {
+    seconds_in_any_order(text).filter(|seconds| *seconds <= MAX_WAIT).ok_or_else(|| {
         format!(
             "`for` of {alert} cannot be `{}`: it is a time from 0s to 30d with its unit, such as 30m or 2h.",
             shown(text)

@@ -7,7 +7,7 @@ use serde::Deserialize;
 use url::Url;
 
 use super::access::Access;
-use crate::names::{is_host, is_this_machine};
+use crate::names::{host_of, is_host, is_this_machine};
 
 /// A second router on another machine.
 #[derive(Clone, Debug, PartialEq, Deserialize, JsonSchema)]
@@ -52,10 +52,6 @@ impl Partner {
         Partner { url: url.into(), role, name: None, down_after: down_after(), access: Access::default() }
     }
 
-    fn host(&self) -> String {
-        Url::parse(&self.url).ok().and_then(|url| url.host_str().map(str::to_owned)).unwrap_or_default()
-    }
-
     /// What the engine needs to know.
     #[must_use]
     pub fn policy(&self) -> gjallarhorn_engine::Partner {
@@ -64,7 +60,7 @@ impl Partner {
             PartnerRole::Standby => gjallarhorn_engine::PartnerRole::Standby,
             PartnerRole::Witness => gjallarhorn_engine::PartnerRole::Witness,
         };
-        gjallarhorn_engine::Partner { name: self.name.clone().unwrap_or_else(|| self.host()), role }
+        gjallarhorn_engine::Partner { name: self.name.clone().or(host_of(&self.url)).unwrap_or_default(), role }
     }
 
     /// Its mistakes, for a router that listens on these addresses. The URL is not repeated, because it may contain a password.
@@ -72,7 +68,7 @@ impl Partner {
         let url = Url::parse(&self.url).ok().filter(|_| Request::new(Method::GET, &self.url).is_ok());
         let port = url.as_ref().and_then(Url::port_or_known_default).map(|port| port.to_string());
         let own = || listen.iter().filter_map(|address| address.rsplit_once(':'));
-        let is_local = is_this_machine(&self.host());
+        let is_local = host_of(&self.url).is_some_and(|host| is_this_machine(&host));
         let mistakes = [
             (
                 url.as_ref().is_none_or(|url| url.query().is_some() || url.path().contains("/v1/")),

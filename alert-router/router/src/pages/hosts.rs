@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::wall::prometheus::Prometheus;
-use crate::names::is_host;
+use crate::names::{is_host, short};
 use crate::shared::Shared;
 
 /// How alike two names must be for one to be suggested, from 0 to 1.
@@ -37,7 +37,7 @@ impl Hosts {
         if self.names.iter().any(|name| is_same(name, host)) {
             return None;
         }
-        let likeness = |name: &str| strsim::jaro_winkler(&short(name), &short(host));
+        let likeness = |name: &str| strsim::jaro_winkler(&short(name).to_lowercase(), &short(host).to_lowercase());
         let nearest = self.names.iter().max_by(|one, other| likeness(one).total_cmp(&likeness(other)));
         Some(match nearest.filter(|name| likeness(name) >= MIN_SIMILARITY) {
             Some(name) => format!("No host is known as {host}. Did you mean {name}?"),
@@ -48,12 +48,6 @@ impl Hosts {
             None => format!("The name {host} was not checked: the router has no list of hosts from Prometheus."),
         })
     }
-}
-
-/// A name without its domain; an address stays whole.
-fn short(name: &str) -> String {
-    let is_address = name.starts_with(|first: char| first.is_ascii_digit());
-    name.split('.').next().filter(|_| !is_address).unwrap_or(name).to_ascii_lowercase()
 }
 
 /// As the engine compares them: `odin` is `Odin.home.arpa`.

@@ -9,6 +9,7 @@ use std::time::Duration;
 use askama::Template;
 use gjallarhorn_engine::{Event, Timestamp};
 use gjallarhorn_service::http::{Answer, Head, Request, Route};
+use gjallarhorn_text::duration::exact;
 
 use super::notice::Notice;
 use super::signed::Key;
@@ -95,16 +96,12 @@ fn parse(path: &str) -> Option<Wish> {
     is_host(host).then(|| Wish { host: host.to_owned(), minutes })
 }
 
-fn words(minutes: u64) -> String {
-    if minutes < 60 { format!("{minutes} min") } else { format!("{} h", minutes / 60) }
-}
-
 async fn confirm(controls: &Controls, wish: &Wish, head: &Head) -> Answer {
     let Wish { host, minutes } = wish;
     let (question, warning, button) = match *minutes {
         0 => (format!("End the maintenance of {host}?"), None, "End it"),
         _ => (
-            format!("No messages about {host} for {}?", words(*minutes)),
+            format!("No messages about {host} for {}?", exact(minutes * 60)),
             controls.hosts().await.warning(host),
             "Start",
         ),

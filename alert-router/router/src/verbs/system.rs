@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use gjallarhorn_service::bounded;
 pub(super) use gjallarhorn_setup::system::{restart, run, systemctl, until};
 
-use crate::names::{is_this_machine, without_port};
+use crate::names::{is_this_machine, short, without_port};
 
 /// The names that the services of the three servers usually have, Debian's first.
 pub(super) const PROMETHEUS_UNITS: &[&str] = &["prometheus.service"];
@@ -82,5 +82,5 @@ impl CommandLine {
 /// The name of this machine, without its domain.
 pub(super) fn hostname() -> String {
     let name = nix::unistd::gethostname().ok().and_then(|name| name.into_string().ok()).unwrap_or_default();
-    name.split('.').next().filter(|name| !name.is_empty()).unwrap_or("localhost").to_owned()
+    Some(short(&name)).filter(|name| !name.is_empty()).unwrap_or("localhost").to_owned()
 }

@@ -1,30 +1,24 @@
 //! Numbers with units, as people type them: `1h30m`, `1.5 days`, `10GB`, `512Mi`.
 
+use gjallarhorn_text::duration::{NAMED, UNITS};
+
 use super::mistake::KEY;
 
-const DAY: u64 = 86_400_000;
-
-/// Units of time in milliseconds. A year has 365 days, as in Prometheus.
-const TIMES: [(&[&str], u64); 7] = [
-    (&["y", "yr", "year", "years"], 365 * DAY),
-    (&["w", "wk", "week", "weeks"], 7 * DAY),
-    (&["d", "day", "days"], DAY),
-    (&["h", "hr", "hrs", "hour", "hours"], 3_600_000),
-    (&["m", "min", "mins", "minute", "minutes"], 60_000),
-    (&["s", "sec", "secs", "second", "seconds"], 1000),
-    (&["ms"], 1),
-];
-
-/// The seconds of a time, or the message why it is none.
+/// The seconds of a time, or the message why it is none. Each unit stands at most once, larger ones first.
 pub(super) fn seconds(written: &str) -> Result<u64, String> {
+    read_seconds(written, true)
+}
+
+/// The seconds of a time whose parts may have any order, such as `30m1h`.
+#[must_use]
+pub fn seconds_in_any_order(written: &str) -> Option<u64> {
+    // Only the order shows that a capital M does not mean months.
+    read_seconds(written, written.split(|letter: char| !letter.is_alphabetic()).any(|unit| unit == "M")).ok()
+}
+
+fn read_seconds(written: &str, is_ordered: bool) -> Result<u64, String> {
     let text = written.trim().to_lowercase();
-    let text = match text.as_str() {
-        "0" => "0s",
-        "hourly" => "1h",
-        "daily" => "1d",
-        "weekly" => "1w",
-        text => text,
-    };
+    let text = NAMED.iter().find(|(name, _)| *name == text).map_or(text.as_str(), |(_, meaning)| meaning);
     let wrong = || {
         format!("`{}` is not a time such as `90s`, `5m` or `1h30m`", written.trim())
             .replace("`` is", "an empty value is")
@@ -44,7 +38,7 @@ pub(super) fn seconds(written: &str) -> Result<u64, String> {
         }
         _ => {}
     }
-    let milliseconds = sum(text).ok_or_else(wrong)?;
+    let milliseconds = sum(text, is_ordered).ok_or_else(wrong)?;
     if !milliseconds.is_multiple_of(1000) {
         return Err(format!(
             "`{text}` is not a whole number of seconds; write `{KEY}: {}s`",
@@ -54,11 +48,12 @@ pub(super) fn seconds(written: &str) -> Result<u64, String> {
     Ok(milliseconds / 1000)
 }
 
-/// The milliseconds of `1h 30m`: each unit at most once, larger ones first.
-fn sum(mut text: &str) -> Option<u64> {
-    let (mut units, mut total) = (TIMES.iter(), 0_u64);
+/// The milliseconds of `1h 30m`.
+fn sum(mut text: &str, is_ordered: bool) -> Option<u64> {
+    let (mut smaller, mut total) = (UNITS.iter(), 0_u64);
     while !text.is_empty() {
         let (number, unit, rest) = split(text)?;
+        let units = if is_ordered { &mut smaller } else { &mut UNITS.iter() };
         let (_, worth) = units.find(|(names, _)| names.contains(&unit))?;
         total = total.checked_add(times(number, *worth)?)?;
         text = rest.trim_start_matches([',', ' ']).trim_start_matches("and ");

@@ -25,7 +25,7 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 
 {{/* "on", "off" or nothing. */}}
 {{- define "gjallarhorn.alerts.switch" }}
-{{- if has (lower .) (list "on" "true" "yes" "enabled") }}on{{ else if has (lower .) (list "off" "false" "no" "disabled") }}off{{ end }}
+{{- if has (lower .text) .alert.typed.enabled }}on{{ else if has (lower .text) .alert.typed.disabled }}off{{ end }}
 {{- end }}
 
 {{/* The `text` of a `number` without its unit. `what` names it. */}}
@@ -47,19 +47,19 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 
 {{/* The seconds of the waiting time `text` of the alert `name`. */}}
 {{- define "gjallarhorn.alerts.wait" }}
-{{- $units := dict "s" 1 "sec" 1 "second" 1 "seconds" 1 "m" 60 "min" 60 "minute" 60 "minutes" 60 "h" 3600 "hour" 3600 "hours" 3600
-      "d" 86400 "day" 86400 "days" 86400 "w" 604800 "week" 604800 "weeks" 604800 }}
-{{- $text := ternary "0s" .text (eq .text "0") | nospace }}
-{{- $parts := regexFindAll `[0-9]+(\.[0-9]+)?[A-Za-z]+` $text -1 }}
+{{- $typed := .alert.typed }}
+{{- $text := get $typed.named_times (lower .text) | default (lower .text) }}
+{{- $text = regexReplaceAll `([a-z])[, ]+(and )?|[\s\pZ]` $text "${1}" }}
+{{- $parts := regexFindAll `([0-9]*\.?[0-9]+|[0-9]*,[0-9]{1,2})[a-z]+` $text -1 }}
 {{- $seconds := 0.0 }}
-{{- /* A capital M may mean months. */}}
-{{- $valid := and $parts (eq (join "" $parts) $text) (not (regexMatch "M([0-9]|$)" $text)) }}
+{{- /* A capital M may mean months, if it stands alone or before a larger unit. */}}
+{{- $valid := and $parts (eq (join "" $parts) $text) (not (regexMatch `^\PL*M$|M\PL+(and\PL+)?[hdwyHDWY]` .text)) }}
 {{- range $parts }}
-{{- $unit := regexFind "[A-Za-z]+" . | lower }}
-{{- $valid = and $valid (hasKey $units $unit) }}
-{{- $seconds = addf $seconds (mulf (regexFind "[0-9.]+" .) (get $units $unit | default 0)) }}
+{{- $unit := get $typed.milliseconds (regexFind "[a-z]+" .) | default 0 }}
+{{- $valid = and $valid $unit }}
+{{- $seconds = addf $seconds (divf (mulf (regexFind "[0-9.,]+" . | replace "," ".") $unit | floor) 1000) }}
 {{- end }}
-{{- if or (not $valid) (gt $seconds 2592000.0) (ne $seconds (floor $seconds)) }}
+{{- if or (not $valid) (gt $seconds $typed.max_wait) (ne $seconds (floor $seconds)) }}
 {{- include "gjallarhorn.alerts.fail"
       (printf "`for` of %s cannot be `%s`: it is a time from 0s to 30d with its unit, such as 30m or 2h." .name .text) }}
 {{- end }}
@@ -68,7 +68,7 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 
 {{/* Puts the `text` of a `key` into `into`. Numbers have their own names there. */}}
 {{- define "gjallarhorn.alerts.value" }}
-{{- $switch := include "gjallarhorn.alerts.switch" .text }}
+{{- $switch := include "gjallarhorn.alerts.switch" . }}
 {{- if eq .key "enabled" }}
 {{- if not $switch }}
 {{- include "gjallarhorn.alerts.fail" (printf "`enabled` of %s cannot be `%s`: it is true or false." .name .text) }}
@@ -79,7 +79,7 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- else if eq .key "for" }}
 {{- $_ := set .into "for" (include "gjallarhorn.alerts.wait" .) }}
 {{- else if eq .key "severity" }}
-{{- $known := list "critical" "warning" "info" }}
+{{- $known := .alert.typed.severities }}
 {{- if not (has (lower .text) $known) }}
 {{- $hint := include "gjallarhorn.alerts.suggestion" (dict "name" .text "known" $known) }}
 {{- if or (eq $switch "off") (eq .text "none") }}{{ $hint = " To switch it off, write `enabled: false`." }}{{ end }}
@@ -117,7 +117,7 @@ returns its result as text, or puts it into the dictionary `into`. A value of nu
 {{- $advice := printf "Write `on`, `off`, or some of these keys below it: %s." (join ", " $keys) }}
 {{- if not (kindIs "map" $given) }}
 {{- $text := include "gjallarhorn.alerts.text" $given }}
-{{- if include "gjallarhorn.alerts.switch" $text }}{{ $given = dict "enabled" $text }}
+{{- if include "gjallarhorn.alerts.switch" (dict "text" $text "alert" $alert) }}{{ $given = dict "enabled" $text }}
 {{- else if regexMatch "^[0-9]" $text }}{{ $given = dict "threshold" $text }}
 {{- else }}{{ include "gjallarhorn.alerts.fail" (printf "`%s` is no setting of %s. %s" $text $name $advice) }}
 {{- end }}
@@ -233,9 +233,10 @@ their own, the most specific `values`, and `on`. `included` says whether the ale
 {{- end }}
 {{- end }}
 {{- $included := $paths }}{{ $changed := dict }}{{ $settings := dict }}
-{{- $catalogue := dict }}
-{{- if $rules.alerts }}{{ $catalogue = (.root.Files.Get "files/catalogue.yaml" | fromYaml).alerts }}{{ end }}
+{{- $file := ternary "alerts: {}" (.root.Files.Get "files/catalogue.yaml") (empty $rules.alerts) | fromYaml }}
+{{- $catalogue := $file.alerts }}
 {{- range $name, $alert := $catalogue }}
+{{- $_ := set $alert "typed" $file.typed }}
 {{- $_ := set $alert "path" (printf "files/%srules/%s.yaml" (ternary "" (print $alert.set "-") (eq $alert.set "essential")) $alert.file) }}
 {{- end }}
 {{- range $name, $given := $rules.alerts }}

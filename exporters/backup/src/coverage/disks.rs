@@ -97,7 +97,7 @@ impl Store {
     /// That of a server. `client` is the namespace of the pod that asks it.
     pub(super) fn of_server(server: &str, is_here: bool, client: Option<&str>) -> Store {
         let service = match server.split('.').collect::<Vec<_>>()[..] {
-            _ if is_here || is_address(server) => None,
+            _ if is_here || gjallarhorn_text::host::is_ip(server) => None,
             [name, namespace] | [name, namespace, "svc", ..] => Some((name, namespace)),
             [name] => client.map(|namespace| (name, namespace)),
             _ => None,
@@ -108,11 +108,7 @@ impl Store {
 
 /// A host name without its domain, in small letters. An address stays whole.
 pub(super) fn short(host: &str) -> String {
-    host.split('.').next().filter(|_| !is_address(host)).unwrap_or(host).to_lowercase()
-}
-
-pub(super) fn is_address(host: &str) -> bool {
-    host.trim_matches(['[', ']']).parse::<std::net::IpAddr>().is_ok()
+    gjallarhorn_text::host::short(host).to_lowercase()
 }
 
 /// Whether `path` is the folder `above`, or lies in it.

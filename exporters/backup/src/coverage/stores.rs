@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use gjallarhorn_text::host::is_ip;
+
 use super::data::Data;
-use super::disks::{Disks, Naming, Store, is_address, is_within, short};
+use super::disks::{Disks, Naming, Store, is_within, short};
 use crate::model::coverage::Location;
 
 /// Object stores that run in clusters. Their charts give their names to their claims.
@@ -75,9 +77,8 @@ impl<'a> Stores<'a> {
         let (disks, whole) = (&data.disks, told.trim().replacen(":/", ":", 1));
         let whole = whole.trim_start_matches('/').split('/').next().unwrap_or_default();
         let (host, pool) = whole.rsplit_once(':').map_or((None, whole), |(host, pool)| (Some(short(host)), pool));
-        let is_other_host = host
-            .zip(disks.host.as_ref())
-            .is_some_and(|(one, other)| one != *other && is_address(&one) == is_address(other));
+        let is_other_host =
+            host.zip(disks.host.as_ref()).is_some_and(|(one, other)| one != *other && is_ip(&one) == is_ip(other));
         let is_on_node = disks.naming == Naming::Node;
         let is_named = |name: &str| name.eq_ignore_ascii_case(pool);
         match (&disks.pool, data.path) {

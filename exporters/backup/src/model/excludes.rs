@@ -3,6 +3,8 @@
 //! They are those of `restic backup --exclude` (restic's `internal/filter`). A kopia server tells only that something was left out,
 //! not by which rule.
 
+use gjallarhorn_text::wildcard::{Piece, is_match};
+
 /// Restic does not try every way to match a pattern that has `**` more often.
 const MOST_DOUBLE_STARS: usize = 2;
 
@@ -64,15 +66,7 @@ struct Pattern {
 enum Step {
     /// `**`: any number of folders.
     Folders,
-    Name(Vec<Token>),
-}
-
-#[derive(PartialEq)]
-enum Token {
-    /// `*`.
-    Any,
-    /// One character that is in these ranges, or with `is_negated` in none of them.
-    One { is_negated: bool, ranges: Vec<(char, char)> },
+    Name(Vec<Piece>),
 }
 
 impl Pattern {
@@ -83,7 +77,7 @@ impl Pattern {
         let step = |name| match name {
             ".." => None,
             "**" => Some(Step::Folders),
-            name => tokens(name).map(Step::Name),
+            name => pieces(name).map(Step::Name),
         };
         let mut steps: Vec<Step> = names(text).map(step).collect::<Option<_>>()?;
         if steps.is_empty() && !is_absolute {
@@ -113,10 +107,10 @@ impl Pattern {
             }
             match step {
                 Step::Folders => (1..ends.len()).for_each(|length| ends[length] |= ends[length - 1]),
-                Step::Name(tokens) => {
+                Step::Name(pieces) => {
                     let is_match = |name: &Name| match name {
-                        Some(name) => is_match(tokens, name),
-                        None => may || !tokens.is_empty() && tokens.iter().all(|token| *token == Token::Any),
+                        Some(name) => is_match(pieces, name),
+                        None => may || !pieces.is_empty() && pieces.iter().all(|piece| *piece == Piece::Any),
                     };
                     let next = names.iter().zip(&ends).map(|(name, is_end)| *is_end && is_match(name));
                     ends = std::iter::once(false).chain(next).collect();
@@ -128,13 +122,13 @@ impl Pattern {
 }
 
 /// The syntax of Go's `filepath.Match`.
-fn tokens(text: &str) -> Option<Vec<Token>> {
-    let (mut letters, mut tokens) = (text.chars().peekable(), Vec::new());
-    let only = |letter| Token::One { is_negated: false, ranges: vec![(letter, letter)] };
+fn pieces(text: &str) -> Option<Vec<Piece>> {
+    let (mut letters, mut pieces) = (text.chars().peekable(), Vec::new());
+    let only = |letter| Piece::Text(String::from(letter));
     while let Some(letter) = letters.next() {
-        tokens.push(match letter {
-            '*' => Token::Any,
-            '?' => Token::One { is_negated: true, ranges: Vec::new() },
+        pieces.push(match letter {
+            '*' => Piece::Any,
+            '?' => Piece::OneOf(true, Vec::new()),
             '\\' => only(letters.next()?),
             '[' => {
                 let (is_negated, mut ranges) = (letters.next_if_eq(&'^').is_some(), Vec::new());
@@ -143,12 +137,12 @@ fn tokens(text: &str) -> Option<Vec<Token>> {
                     let last = if letters.next_if_eq(&'-').is_some() { in_class(&mut letters)? } else { first };
                     ranges.push((first, last));
                 }
-                Token::One { is_negated, ranges }
+                Piece::OneOf(is_negated, ranges)
             }
             letter => only(letter),
         });
     }
-    Some(tokens)
+    Some(pieces)
 }
 
 fn in_class(letters: &mut impl Iterator<Item = char>) -> Option<char> {
@@ -157,22 +151,6 @@ fn in_class(letters: &mut impl Iterator<Item = char>) -> Option<char> {
         '\\' => letters.next(),
         letter => Some(letter),
     }
-}
-
-fn is_match(tokens: &[Token], name: &str) -> bool {
-    let letters: Vec<char> = name.chars().collect();
-    let mut ends: Vec<bool> = (0..=letters.len()).map(|length| length == 0).collect();
-    for token in tokens {
-        match token {
-            Token::Any => (1..ends.len()).for_each(|length| ends[length] |= ends[length - 1]),
-            Token::One { is_negated, ranges } => {
-                let is_in = |letter: &char| ranges.iter().any(|(first, last)| (first..=last).contains(&letter));
-                let next = letters.iter().zip(&ends).map(|(letter, is_end)| *is_end && is_in(letter) != *is_negated);
-                ends = std::iter::once(false).chain(next).collect();
-            }
-        }
-    }
-    ends[letters.len()]
 }
 
 #[cfg(test)]

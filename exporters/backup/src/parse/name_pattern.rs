@@ -1,5 +1,6 @@
 //! Patterns for names: `*`, `?`, `[a-z]` and `{one,other}` as in a shell, with the letters of strftime(3) between them.
 
+use gjallarhorn_text::wildcard::{Piece, fields};
 use jiff::fmt::strtime::BrokenDownTime;
 
 /// Letters with which a pattern is more than a text.
@@ -10,16 +11,6 @@ const MOST_ALTERNATIVES: usize = 64;
 /// A pattern. `*` also stands for `/`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamePattern(Vec<Vec<Piece>>);
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Piece {
-    Any,
-    /// One letter that is in one of the ranges, or with `true` in none of them.
-    OneOf(bool, Vec<(char, char)>),
-    Text(String),
-    /// A format of strftime.
-    Date(String),
-}
 
 impl NamePattern {
     /// Reads a pattern. A bracket or a brace that is not closed stands for itself, and so does `%` unless it `has_dates`.
@@ -32,7 +23,7 @@ impl NamePattern {
     #[must_use]
     pub fn read(&self, name: &str) -> Option<BrokenDownTime> {
         self.0.iter().find_map(|pieces| {
-            let (formats, texts): (Vec<&str>, Vec<&str>) = dates(pieces, name)?.into_iter().unzip();
+            let (formats, texts): (Vec<&str>, Vec<&str>) = fields(pieces, name, date_length)?.into_iter().unzip();
             BrokenDownTime::parse(formats.join("|"), texts.join("|")).ok()
         })
     }
@@ -61,7 +52,7 @@ fn pieces(mut text: &str, has_dates: bool) -> Vec<Piece> {
             ('[', Some((set, rest))) if !set.is_empty() => (one_of(set), rest),
             _ => {
                 let (run, rest) = text.split_at(first.len_utf8() + after.find(['*', '?', '[']).unwrap_or(after.len()));
-                (if has_dates && run.contains('%') { Piece::Date(run.into()) } else { Piece::Text(run.into()) }, rest)
+                (if has_dates && run.contains('%') { Piece::Field(run.into()) } else { Piece::Text(run.into()) }, rest)
             }
         };
         pieces.push(piece);
@@ -81,45 +72,11 @@ fn one_of(set: &str) -> Piece {
     Piece::OneOf(others.is_some(), ranges)
 }
 
-impl Piece {
-    /// How many bytes at the beginning of a text it stands for.
-    fn length(&self, text: &str) -> Option<usize> {
-        match self {
-            Piece::Any => Some(0),
-            Piece::Text(own) => text.starts_with(own).then_some(own.len()),
-            Piece::OneOf(is_none, ranges) => {
-                let letter = text.chars().next()?;
-                (ranges.iter().any(|(from, to)| (from..=to).contains(&&letter)) != *is_none).then(|| letter.len_utf8())
-            }
-            Piece::Date(format) => {
-                let (fields, length) = BrokenDownTime::parse_prefix(format, text).ok()?;
-                // `%Y` would take the `-` of `shop-2026` for a sign, and the `1` of `db1` for a year.
-                let is_year = fields.year().is_none_or(|year| (1970..2200).contains(&year));
-                (is_year && text.is_char_boundary(length)).then_some(length)
-            }
-        }
-    }
-}
-
-/// The formats of dates with the texts that they stand for. Only the last `*` is ever tried again, so no name takes long.
-fn dates<'t>(pieces: &'t [Piece], name: &'t str) -> Option<Vec<(&'t str, &'t str)>> {
-    let (mut place, mut rest, mut found) = (0, name, Vec::new());
-    let mut retry = None;
-    while place < pieces.len() || !rest.is_empty() {
-        if let Some((piece, length)) = pieces.get(place).and_then(|piece| Some((piece, piece.length(rest)?))) {
-            match piece {
-                Piece::Any => retry = Some((place, rest, found.len())),
-                Piece::Date(format) => found.push((format.as_str(), &rest[..length])),
-                Piece::Text(_) | Piece::OneOf(..) => {}
-            }
-            (place, rest) = (place + 1, &rest[length..]);
-        } else {
-            let (star, from, kept) = retry?;
-            (place, rest) = (star, &from[from.chars().next()?.len_utf8()..]);
-            found.truncate(kept);
-        }
-    }
-    Some(found)
+/// How many bytes at the beginning of a text are a date in a format of strftime.
+fn date_length(format: &str, text: &str) -> Option<usize> {
+    let (date, length) = BrokenDownTime::parse_prefix(format, text).ok()?;
+    // `%Y` would take the `-` of `shop-2026` for a sign, and the `1` of `db1` for a year.
+    date.year().is_none_or(|year| (1970..2200).contains(&year)).then_some(length)
 }
 
 #[cfg(test)]

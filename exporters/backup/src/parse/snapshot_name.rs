@@ -99,16 +99,7 @@ fn begins_like(name: &str, start: &str) -> bool {
 /// Whether a name matches a pattern in which `*` stands for any text.
 #[must_use]
 pub fn matches(pattern: &str, name: &str) -> bool {
-    let Some((start, rest)) = pattern.split_once('*') else { return pattern == name };
-    let Some(mut name) = name.strip_prefix(start) else { return false };
-    let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
-    for part in middle.split('*') {
-        match name.split_once(part) {
-            Some((_, after)) => name = after,
-            None => return false,
-        }
-    }
-    name.ends_with(end)
+    gjallarhorn_text::wildcard::matches(pattern, name)
 }
 
 #[cfg(test)]
@@ -172,6 +163,8 @@ mod tests {
             ("*", "", true),
             ("exact", "exact", true),
             ("exact", "exactly", false),
+            ("a?*", "ab", false),
+            ("[a]?*", "[a]?é", true),
         ] {
             assert_eq!(matches(pattern, name), expected, "{pattern} {name}");
         }

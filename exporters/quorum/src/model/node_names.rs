@@ -46,7 +46,7 @@ impl NodeNames {
     #[must_use]
     pub fn matches(&self, text: &str, member: &Member) -> bool {
         let name = self.name_of(&member.address);
-        let short = name.split('.').next().filter(|_| self.has_name(&member.address)).unwrap_or(name);
+        let short = if self.has_name(&member.address) { gjallarhorn_text::host::short(name) } else { name };
         let names = [member.address.as_str(), host(&member.address), name, short];
         // etcd's tools write an id in hexadecimal digits. A short one is more likely a name or a decimal id.
         let is_id = member.id.to_string() == text || (text.len() > 12 && format!("{:x}", member.id) == text);
@@ -57,8 +57,7 @@ impl NodeNames {
 /// The host part of `host:port`; an IPv6 address loses its brackets.
 #[must_use]
 pub fn host(address: &str) -> &str {
-    let host = address.rsplit_once(':').map_or(address, |(host, _)| host);
-    host.trim_start_matches('[').trim_end_matches(']')
+    gjallarhorn_text::host::bare(address)
 }
 
 #[cfg(test)]

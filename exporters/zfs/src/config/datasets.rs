@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 use gjallarhorn_service::config::Span;
+use gjallarhorn_text::wildcard::matches;
 
 /// How many datasets of a pool get series unless the file says otherwise.
 const LIMIT: usize = 1000;
@@ -80,15 +81,7 @@ impl TryFrom<String> for Pattern {
 impl Pattern {
     /// Whether it matches a dataset or one above it.
     fn covers(&self, name: &str) -> bool {
-        name.match_indices('/').map(|(at, _)| &name[..at]).chain([name]).any(|name| self.matches(name))
-    }
-
-    fn matches(&self, name: &str) -> bool {
-        let mut texts = self.0.split('*');
-        let Some(rest) = texts.next().and_then(|first| name.strip_prefix(first)) else { return false };
-        let Some(last) = texts.next_back() else { return rest.is_empty() };
-        let rest = texts.try_fold(rest, |rest, text| rest.split_once(text).map(|(_, after)| after));
-        rest.is_some_and(|rest| rest.ends_with(last))
+        name.match_indices('/').map(|(at, _)| &name[..at]).chain([name]).any(|name| matches(&self.0, name))
     }
 
     /// Whether it may match a dataset below this one.

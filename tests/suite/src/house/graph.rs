@@ -26,12 +26,13 @@ pub struct Graph {
 /// Which of our crates may depend on which, as in the picture in `ARCHITECTURE.md`. `rig` may only be used in tests.
 const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("gjallarhorn-metrics", &[]),
-    ("gjallarhorn-engine", &[]),
+    ("gjallarhorn-text", &[]),
+    ("gjallarhorn-engine", &["gjallarhorn-text"]),
     ("gjallarhorn-client", &[]),
-    ("gjallarhorn-service", &["gjallarhorn-metrics"]),
+    ("gjallarhorn-service", &["gjallarhorn-metrics", "gjallarhorn-text"]),
     ("gjallarhorn-host", &["gjallarhorn-service"]),
     ("gjallarhorn-release", &["gjallarhorn-service"]),
-    ("gjallarhorn-rules", &[]),
+    ("gjallarhorn-rules", &["gjallarhorn-text"]),
     ("gjallarhorn-setup", &["gjallarhorn-service"]),
     ("gjallarhorn-zfs", &["gjallarhorn-service"]),
     (
@@ -42,6 +43,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "gjallarhorn-client",
             "gjallarhorn-host",
             "gjallarhorn-setup",
+            "gjallarhorn-text",
             "gjallarhorn-zfs",
         ],
     ),
@@ -62,6 +64,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "gjallarhorn-engine",
             "gjallarhorn-release",
             "gjallarhorn-rules",
+            "gjallarhorn-text",
             "gjallarhorn-setup",
             "gjallarhorn-service",
             "gjallarhorn-metrics",

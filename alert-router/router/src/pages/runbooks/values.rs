@@ -70,8 +70,7 @@ pub(in crate::pages) struct Values<'a> {
 impl<'a> Values<'a> {
     /// The value of the placeholder `name` at the end of `text` in a runbook, as it is in the alert.
     pub(super) fn get(self, runbook: &str, text: &str, name: &str) -> Option<&'a str> {
-        let is_named =
-            |pattern: &str| pattern.strip_suffix('*').map_or(pattern == runbook, |start| runbook.starts_with(start));
+        let is_named = |pattern: &str| gjallarhorn_text::wildcard::matches(pattern, runbook);
         let is_whole = |end: &str| end.rsplit([' ', '/']).next() == Some(name);
         let row = VALUES
             .iter()

@@ -1,11 +1,11 @@
 //! The scrape targets and alerts that Prometheus has, and what they say about an alert that has ended.
 
 use std::collections::BTreeMap;
-use std::net::IpAddr;
 
 use gjallarhorn_engine::{Identity, Labels, Scrape};
 
 use crate::api::prometheus::Series;
+use crate::names::{bare, short};
 
 /// The targets of the last hours, those of now, those that are steady, and the alerts. Within three minutes a target is scraped twice,
 /// which a rate needs, and the rules are evaluated after that.
@@ -169,14 +169,7 @@ fn is_same_alert(series: &Labels, alert: &Labels) -> bool {
 fn is_at(series: &Labels, place: &str) -> bool {
     let instance = series.get("instance").filter(|instance| !instance.contains("://"));
     let is_named = series.iter().any(|(name, value)| name != "job" && value == place);
-    is_named || instance.is_some_and(|instance| host(instance) == host(place))
-}
-
-/// `odin` for `odin.lan:9100`. An IP address stays whole.
-fn host(instance: &str) -> &str {
-    let with_port = instance.rsplit_once(':').filter(|(_, port)| port.parse::<u16>().is_ok());
-    let name = with_port.map_or(instance, |(name, _)| name).trim_matches(['[', ']']);
-    if name.parse::<IpAddr>().is_ok() { name } else { name.split('.').next().unwrap_or(name) }
+    is_named || instance.is_some_and(|instance| short(bare(instance)) == short(bare(place)))
 }
 
 #[cfg(test)]

@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::Result;
+use gjallarhorn_text::duration::{exact, rounded};
 use tokio::time::{Instant, sleep};
 
 use super::alertmanager::{self, Alertmanager};
-use super::finding::{Finding, Kind, Tally, are_clean, shown, time};
+use super::finding::{Finding, Kind, Tally, are_clean, shown};
 use super::missing::Sight;
 use super::proof;
 use super::server::{Server, address};
@@ -114,7 +115,7 @@ impl Chain<'_> {
                 return Ok((alertmanager, findings));
             }
             ends.get_or_insert_with(|| {
-                print(&format!("waiting up to {} for Alertmanager's next Watchdog\n", time(due_in)));
+                print(&format!("waiting up to {} for Alertmanager's next Watchdog\n", exact(due_in)));
                 Instant::now() + Duration::from_secs(due_in)
             });
             sleep(PAUSE).await;
@@ -125,8 +126,8 @@ impl Chain<'_> {
     fn judge_router(self, report: &Report, has_alertmanager: bool) -> Vec<Finding> {
         let watchdog = report.senders.iter().filter_map(|sender| sender.watchdog_age_seconds).min();
         let mut findings = vec![Finding::good(match watchdog {
-            Some(age) => format!("runs; the last Watchdog arrived {} ago", time(age)),
-            None => format!("runs; no Watchdog has arrived since its start {} ago", time(report.running_seconds)),
+            Some(age) => format!("runs; the last Watchdog arrived {} ago", rounded(age)),
+            None => format!("runs; no Watchdog has arrived since its start {} ago", rounded(report.running_seconds)),
         })];
         let is_working = |sender: &SenderReport| {
             sender.refused.is_none() && sender.webhook_age_seconds.is_some_and(|age| age <= LATELY)

@@ -112,12 +112,3 @@ pub(super) fn names(names: impl IntoIterator<Item = impl AsRef<str>>) -> String 
     let first = all[..all.len().min(SHOWN)].join(", ");
     if all.len() > SHOWN { format!("{first} and {} more", all.len() - SHOWN) } else { first }
 }
-
-/// A time in its largest unit that leaves two digits or so.
-pub(super) fn time(seconds: u64) -> String {
-    match seconds {
-        0..=150 => format!("{seconds} s"),
-        151..7200 => format!("{} min", (seconds + 30) / 60),
-        _ => format!("{} h", seconds / 3600),
-    }
-}

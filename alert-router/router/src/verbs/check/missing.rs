@@ -3,13 +3,15 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use gjallarhorn_text::duration::rounded;
+
 use super::alertmanager::{Alertmanager, Webhook};
-use super::finding::{Finding, names, shown, time};
+use super::finding::{Finding, names, shown};
 use super::routing::is_endpoint;
-use super::server::{address, host};
+use super::server::address;
 use crate::arrivals::{Refused, Report};
 use crate::config::Config;
-use crate::names::is_this_machine;
+use crate::names::{is_this_machine, without_port};
 use crate::verbs::receiver::receiver;
 
 /// All that is known.
@@ -69,7 +71,7 @@ pub(super) fn refusals(config: &Config, report: &Report, within: u64) -> Vec<Fin
             shown(name),
             refused.peer,
             refused.count,
-            time(refused.age_seconds)
+            rounded(refused.age_seconds)
         );
         Finding::new(what, "")
     };
@@ -90,7 +92,7 @@ pub(super) fn has_own_port(config: &Config, address: &str) -> bool {
 }
 
 fn is_loopback_only(config: &Config) -> bool {
-    config.listen.iter().all(|address| is_this_machine(host(address)))
+    config.listen.iter().all(|address| is_this_machine(without_port(address)))
 }
 
 /// What is wrong with a URL. Its path is not repeated, because it may contain a secret.
@@ -100,7 +102,7 @@ fn wrong_url(config: &Config, url: &str) -> Option<String> {
         Some("its URL lacks the path /v1/alertmanager".to_owned())
     } else if !has_own_port(config, address) {
         Some(format!("it sends to {}, and this router listens on {}", shown(address), names(&config.listen)))
-    } else if is_loopback_only(config) && !is_this_machine(host(address)) {
+    } else if is_loopback_only(config) && !is_this_machine(without_port(address)) {
         Some(format!("it sends to {}, but {LOOPBACK}. If it runs on another machine, set `listen`", shown(address)))
     } else {
         None

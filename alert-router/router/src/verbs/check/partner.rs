@@ -1,6 +1,8 @@
 //! Whether the partner is seen, and could take over.
 
-use super::finding::{Finding, names, shown, time};
+use gjallarhorn_text::duration::rounded;
+
+use super::finding::{Finding, names, shown};
 use crate::arrivals::Report;
 use crate::config::{Config, Partner};
 use crate::endpoint::SENDERS_PATH;
@@ -62,13 +64,13 @@ fn compare(config: &Config, partner: &Partner, body: &Body) -> Vec<Finding> {
 
 fn webhooks(name: &str, report: &Report) -> Finding {
     match report.senders.iter().filter_map(|sender| sender.watchdog_age_seconds).min() {
-        Some(age) if age <= WATCHDOG => Finding::good(format!("{name} got the Watchdog alert {} ago", time(age))),
+        Some(age) if age <= WATCHDOG => Finding::good(format!("{name} got the Watchdog alert {} ago", rounded(age))),
         None if report.running_seconds <= WATCHDOG => Finding::not_checked(format!(
             "{name} has run for {}, and got no Watchdog alert yet",
-            time(report.running_seconds)
+            rounded(report.running_seconds)
         )),
         age => {
-            let silence = time(age.unwrap_or(report.running_seconds));
+            let silence = rounded(age.unwrap_or(report.running_seconds));
             Finding::new(
                 format!("{name} has got no Watchdog alert for {silence}, so it could not take over"),
                 BOTH_ROUTERS,

@@ -6,8 +6,10 @@
 
 use std::collections::BTreeSet;
 
+use gjallarhorn_text::duration::{exact, rounded};
+
 use super::alertmanager::{Alert, Alertmanager};
-use super::finding::{Finding, are_clean, names, time};
+use super::finding::{Finding, are_clean, names};
 use super::missing::{self, Sight, no_receiver};
 use super::routes::{Known, Route};
 use super::routing::{self, Alerts, Own, is_endpoint};
@@ -85,7 +87,7 @@ pub(super) fn judge(sight: Sight<'_>) -> Verdict {
 /// What the arrival of a Watchdog shows. `routed` is the number of alerts that go the same way, if all do.
 fn conclusion(alertmanager: &Alertmanager, arrival: &Arrival<'_>, routed: Option<usize>) -> Finding {
     let seen =
-        format!("a Watchdog arrived {} ago through the receiver `{}`", time(arrival.age), names([arrival.receiver]));
+        format!("a Watchdog arrived {} ago through the receiver `{}`", rounded(arrival.age), names([arrival.receiver]));
     match (alertmanager.figures, routed) {
         (None, _) => {
             Finding::not_checked(format!("{seen}, but its /metrics cannot be read, which show reloads and failures"))
@@ -189,7 +191,7 @@ fn follow(sight: Sight<'_>, watchdog: &Alert, own: &Own<'_>, arrivals: &[Arrival
     if every > SELDOM {
         let what = format!(
             "the alert `Watchdog` is repeated only every {}, {BLIND} until much later. Put this before the other routes:",
-            time(every)
+            exact(every)
         );
         return Finding::new(what, lines).into();
     }
@@ -201,8 +203,11 @@ fn follow(sight: Sight<'_>, watchdog: &Alert, own: &Own<'_>, arrivals: &[Arrival
     };
     let due_in = (route.period().max(route.group_wait) + SLACK).saturating_sub(undisturbed(sight, report, watchdog));
     if due_in > LONGEST_WAIT {
-        return Finding::not_checked(format!("its next Watchdog may take {}. Run this check again then", time(due_in)))
-            .into();
+        return Finding::not_checked(format!(
+            "its next Watchdog may take {}. Run this check again then",
+            exact(due_in.next_multiple_of(60))
+        ))
+        .into();
     }
     Verdict { findings: vec![missing::explain(sight, report, &receivers, route.period() + SLACK)], due_in }
 }

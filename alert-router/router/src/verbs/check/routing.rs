@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use gjallarhorn_engine::Labels;
+use gjallarhorn_text::duration::exact;
 
 use super::alertmanager::{Alertmanager, Receiver};
-use super::finding::{Finding, Kind, names, shown, time};
+use super::finding::{Finding, Kind, names, shown};
 use super::routes::{Condition, Known, Route};
 use super::shipped::{self, ALERTS, WATCHDOG};
 use crate::alerts::LABEL;
@@ -152,7 +153,7 @@ fn seldom(route: &Route, own: &Own<'_>, alerts: &Alerts) -> Option<Finding> {
     };
     let what = format!(
         "Alertmanager's route {which} repeats an alert only every {}. The router reminds only when an alert is repeated. In that route:",
-        time(slowest.repeat_interval)
+        exact(slowest.repeat_interval)
     );
     Some(Finding { kind: Kind::Warning, ..Finding::new(what, "repeat_interval: 4h") })
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use gjallarhorn_engine::Labels;
+use gjallarhorn_text::duration::exact;
 use serde::Deserialize;
 
-use super::finding::{Finding, Kind, names, shown, time};
+use super::finding::{Finding, Kind, names, shown};
 use super::shipped::{ALERTS, Alert, WATCHDOG, has_evidence, is_ours};
 
 /// The longest interval of scrapes and evaluations with which the rules work, in seconds.
@@ -117,7 +118,7 @@ fn slow(groups: &[Group]) -> Option<Finding> {
     let what = format!(
         "the rules of `{}` are evaluated only every {}, and need it at least every 2 min. In prometheus.yml:",
         shown(&slowest.name),
-        time(seconds(slowest))
+        exact(seconds(slowest))
     );
     Some(Finding::new(what, "global:\n  evaluation_interval: 1m"))
 }

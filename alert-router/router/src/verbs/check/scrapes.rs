@@ -1,12 +1,14 @@
 //! Mistakes in what Prometheus scrapes.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::net::IpAddr;
 
-use super::finding::{Finding, Kind, names, shown, time};
+use gjallarhorn_text::duration::exact;
+
+use super::finding::{Finding, Kind, names, shown};
 use super::prometheus::{Labels, Origin, Prometheus, Series, Target};
 use super::rules::LONGEST_INTERVAL;
-use super::server::{address, host, seconds};
+use super::server::{address, seconds};
+use crate::names::{is_ip, short, without_port};
 
 /// The rules need these in the names of the jobs.
 const JOB: &str = "gjallarhorn-exporter";
@@ -52,7 +54,7 @@ fn intervals(prometheus: &Prometheus) -> Vec<Finding> {
         ours(prometheus).filter_map(|target| Some((&target.labels.origin.job, seconds(&target.scrape_interval)?)));
     let slow: BTreeMap<&String, u64> = jobs.filter(|(_, interval)| *interval > LONGEST_INTERVAL).collect();
     let finding = |(job, interval): (&String, u64)| {
-        let (job, interval) = (shown(job), time(interval));
+        let (job, interval) = (shown(job), exact(interval));
         let what =
             format!("the job `{job}` is scraped only every {interval}, and the rules need it at least every 2 min:");
         Finding::new(what, format!("- job_name: {job}\n  scrape_interval: 1m"))
@@ -107,7 +109,7 @@ fn twice(prometheus: &Prometheus) -> Vec<Finding> {
     let mut seen: BTreeMap<(&str, &str), &Origin> = BTreeMap::new();
     let mut pairs = BTreeSet::new();
     for Series { metric: Labels { origin, role, .. } } in &prometheus.roles {
-        for place in [Some(host(&origin.instance)), urls.get(origin).copied()].into_iter().flatten() {
+        for place in [Some(without_port(&origin.instance)), urls.get(origin).copied()].into_iter().flatten() {
             let first = *seen.entry((role, place)).or_insert(origin);
             if first != origin {
                 pairs.insert((first, origin));
@@ -117,7 +119,7 @@ fn twice(prometheus: &Prometheus) -> Vec<Finding> {
     let finding = |(one, other): (&Origin, &Origin)| {
         let what = format!(
             "the exporter of {} is scraped twice, so every alert comes twice. Remove one of these:",
-            shown(host(&one.instance))
+            shown(without_port(&one.instance))
         );
         let line = |origin: &Origin| format!("job `{}`, instance `{}`", shown(&origin.job), shown(&origin.instance));
         Finding::new(what, format!("{}\n{}", line(one), line(other)))
@@ -133,8 +135,9 @@ fn instances(prometheus: &Prometheus) -> Vec<Finding> {
     let (urls, mut findings) = (urls(prometheus), Vec::new());
     for origin in ours {
         let hostname = known.get(origin).copied().filter(|name| !name.is_empty());
-        let is_address = origin.instance.contains(':') || origin.instance.parse::<IpAddr>().is_ok();
-        let is_other = hostname.is_some_and(|name| !short(name).eq_ignore_ascii_case(short(host(&origin.instance))));
+        let is_address = origin.instance.contains(':') || is_ip(&origin.instance);
+        let is_other =
+            hostname.is_some_and(|name| !short(name).eq_ignore_ascii_case(short(without_port(&origin.instance))));
         if is_address || is_other {
             let (job, instance) = (shown(&origin.job), shown(&origin.instance));
             let name = hostname.map_or_else(|| "HOST".to_owned(), shown);
@@ -154,9 +157,9 @@ fn node_instances(prometheus: &Prometheus) -> Vec<Finding> {
     let (urls, mut findings) = (urls(prometheus), Vec::new());
     for Series { metric: Labels { origin, others, .. } } in &prometheus.nodes {
         let (Some(name), Some(url)) = (others.get("nodename"), urls.get(origin)) else { continue };
-        let called = host(&origin.instance);
+        let called = without_port(&origin.instance);
         // Any other name was chosen by a person. In a container, `nodename` is not the host's.
-        if called != "localhost" && called.trim_matches(['[', ']']).parse::<IpAddr>().is_err() {
+        if called != "localhost" && !is_ip(called) {
             continue;
         }
         let (job, called, name) = (shown(&origin.job), shown(called), shown(short(name)));
@@ -169,9 +172,4 @@ fn node_instances(prometheus: &Prometheus) -> Vec<Finding> {
         findings.push(Finding { kind: Kind::Warning, ..Finding::new(what, lines) });
     }
     findings
-}
-
-/// The first part of a host's name.
-fn short(name: &str) -> &str {
-    name.split('.').next().unwrap_or(name)
 }

@@ -2,12 +2,9 @@
 
 use anyhow::{Context, Result, bail};
 use gjallarhorn_client::{ErrorKind, Response, Settings};
-use gjallarhorn_service::config::{Span, parse};
+use gjallarhorn_service::config::{parse, seconds_in_any_order};
 use jiff::Timestamp;
-use serde::Deserialize as _;
 use serde::de::DeserializeOwned;
-use serde::de::value::{Error, StrDeserializer};
-use url::Url;
 
 use crate::api::Api;
 use crate::config::Access;
@@ -96,23 +93,12 @@ fn depth(text: &str) -> usize {
 
 /// The whole seconds of a time as both servers write it: `1m30s`, `500ms`.
 pub(super) fn seconds(text: &str) -> Option<u64> {
-    let whole = match text.strip_suffix("ms").map(|rest| rest.trim_end_matches(|letter: char| letter.is_ascii_digit()))
-    {
-        Some("") => "0s",
-        whole => whole.unwrap_or(text),
-    };
-    Span::<0, { u32::MAX as u64 }>::deserialize(StrDeserializer::<Error>::new(whole))
-        .ok()
-        .map(|span| span.get().as_secs())
+    let whole = text.strip_suffix("ms").map_or(text, |rest| rest.trim_end_matches(char::is_numeric));
+    let is_below_a_second = whole.is_empty() && !text.is_empty();
+    if is_below_a_second { Some(0) } else { seconds_in_any_order(whole).filter(|seconds| *seconds <= u32::MAX.into()) }
 }
 
 /// `HOST:PORT` of a URL; empty if it is none.
 pub(super) fn address(url: &str) -> String {
-    let address = |url: Url| Some(format!("{}:{}", url.host_str()?, url.port_or_known_default()?));
-    Url::parse(url).ok().and_then(address).unwrap_or_default()
-}
-
-/// The part of `HOST:PORT` before the port.
-pub(super) fn host(address: &str) -> &str {
-    address.rsplit_once(':').map_or(address, |(host, _)| host)
+    crate::names::address(url).unwrap_or_default()
 }

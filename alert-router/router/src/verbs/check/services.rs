@@ -1,10 +1,8 @@
 //! The services of this machine: whether they come back after a reboot, and what other machines can do with them.
 
-use url::Url;
-
 use super::finding::{Finding, Kind};
 use crate::config::{Config, PartnerRole};
-use crate::names::{is_this_machine, without_port};
+use crate::names::{host_of, is_this_machine, short, without_port};
 use crate::verbs::system::{ALERTMANAGER_UNITS, CommandLine, NODE_EXPORTER_UNITS, PROMETHEUS_UNITS, Unit, hostname};
 
 const RESTART_ALWAYS: &str = "[Unit]\nStartLimitIntervalSec=0\n[Service]\nRestart=always\nRestartSec=5";
@@ -42,8 +40,7 @@ pub(super) fn look(config: &Config) -> Vec<Finding> {
 }
 
 fn is_here(url: &str) -> bool {
-    let Some(host) = Url::parse(url).ok().and_then(|url| url.host_str().map(str::to_owned)) else { return false };
-    is_this_machine(&host) || host.split('.').next().is_some_and(|name| name.eq_ignore_ascii_case(&hostname()))
+    host_of(url).is_some_and(|host| is_this_machine(&host) || short(&host).eq_ignore_ascii_case(&hostname()))
 }
 
 fn warning(what: String, change: impl Into<String>) -> Finding {

@@ -1,10 +1,9 @@
 //! The flags for a second router on another machine: `--partner`, `--standby`, `--token-file` and `--witness`.
 
 use anyhow::{Context, Result, bail, ensure};
-use url::Url;
 
 use crate::config::{Config, Partner, PartnerRole};
-use crate::names::{is_host, is_this_machine};
+use crate::names::{host_of, is_host, is_this_machine};
 use crate::targets::setup::{Given, Setup};
 use crate::terminal::ask_secret;
 use crate::verbs::cli::SetupOptions;
@@ -25,7 +24,7 @@ pub(super) fn set(config: &mut Config, setup: &mut Setup, flags: &SetupOptions) 
         "`{}` is not the name of another machine. Write it without a scheme or a port",
         host.escape_debug()
     );
-    let old = config.partner.take().filter(|old| host_of(old).is_some_and(|old| old.eq_ignore_ascii_case(host)));
+    let old = config.partner.take().filter(|old| host_of(&old.url).is_some_and(|old| old.eq_ignore_ascii_case(host)));
     let is_new_standby = flags.standby && old.as_ref().is_none_or(|old| old.role != role);
     config.partner =
         Some(old.map_or_else(|| Partner::new(format!("http://{host}:19193"), role), |old| Partner { role, ..old }));
@@ -44,11 +43,6 @@ pub(super) fn set(config: &mut Config, setup: &mut Setup, flags: &SetupOptions) 
     let old = if files.is_empty() { setup.new_file("token") } else { files.remove(0) };
     files.insert(0, setup.store(old, "token", &token));
     Ok(())
-}
-
-/// The machine of a partner.
-pub(super) fn host_of(partner: &Partner) -> Option<String> {
-    Some(Url::parse(&partner.url).ok()?.host_str()?.to_owned())
 }
 
 /// Whether this router only watches another one.

@@ -2,7 +2,7 @@
 
 use super::network;
 use crate::config::{Config, PartnerRole};
-use crate::verbs::setup::partner::host_of;
+use crate::names::{host_of, short};
 
 /// The other machine. Its servers are expected at their usual ports.
 #[derive(Clone, Debug)]
@@ -19,10 +19,8 @@ impl Other {
     /// `None` for a router without a partner.
     pub(super) fn of(config: &Config) -> Option<Other> {
         let partner = config.partner.as_ref().filter(|partner| partner.role != PartnerRole::Witness)?;
-        let host = host_of(partner)?;
-        let is_address = host.parse::<std::net::IpAddr>().is_ok();
-        let short = host.split('.').next().filter(|_| !is_address).unwrap_or(&host);
-        let name = partner.name.clone().unwrap_or_else(|| short.to_owned());
+        let host = host_of(&partner.url)?;
+        let name = partner.name.clone().unwrap_or_else(|| short(&host).to_owned());
         Some(Other {
             router: network::address(&partner.url)?,
             is_primary: partner.role == PartnerRole::Standby,

@@ -1,12 +1,12 @@
 //! The hosts that a person names, and whether their exporters answer.
 
-use std::net::{IpAddr, Ipv6Addr};
+use std::net::Ipv6Addr;
 
 use anyhow::{Context, Result, bail, ensure};
 
 use super::network;
 use crate::config::Access;
-use crate::names::{is_host, is_this_machine};
+use crate::names::{is_host, is_ip, is_this_machine, short};
 use crate::terminal::print;
 use crate::verbs::system::hostname;
 
@@ -75,10 +75,9 @@ impl Typed {
 
     /// What the person said, what the host says of itself, or its name in the network.
     fn name(&self, own: Option<&str>) -> Result<String> {
-        let is_address = self.host.starts_with('[') || self.host.parse::<IpAddr>().is_ok();
         let here = is_this_machine(&self.host).then(hostname);
-        let found = here.as_deref().or(own.filter(|own| is_host(own))).or((!is_address).then_some(&self.host));
-        let name = self.name.clone().or_else(|| Some(found?.split('.').next()?.to_owned()));
+        let found = here.as_deref().or(own.filter(|own| is_host(own))).or((!is_ip(&self.host)).then_some(&self.host));
+        let name = self.name.clone().or_else(|| Some(short(found?).to_owned()));
         name.with_context(|| format!("messages begin with the name of the host, so write it too: NAME={}", self.host))
     }
 }

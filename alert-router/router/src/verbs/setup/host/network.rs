@@ -6,10 +6,11 @@ use std::time::Duration;
 use anyhow::{Result, bail};
 use gjallarhorn_client::Settings;
 use gjallarhorn_service::runtime;
-use url::Url;
 
 use crate::api::Api;
 use crate::config::Access;
+pub(super) use crate::names::address;
+use crate::names::{bare, without_port};
 use crate::secrets::Credentials;
 
 /// The largest answer: some thousand targets or rules.
@@ -36,20 +37,13 @@ pub(super) fn sample(page: &str, name: &str) -> Option<f64> {
     page.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok())
 }
 
-/// `HOST:PORT` of a URL.
-pub(super) fn address(url: &str) -> Option<String> {
-    let url = Url::parse(url).ok()?;
-    Some(format!("{}:{}", url.host_str()?, url.port_or_known_default()?))
-}
-
 /// `HOST:PORT` with another port.
 pub(super) fn with_port(address: &str, port: u16) -> String {
-    format!("{}:{port}", address.rsplit_once(':').map_or(address, |(host, _)| host))
+    format!("{}:{port}", without_port(address))
 }
 
 fn resolved(address: &str) -> Vec<IpAddr> {
-    let Some((host, _)) = address.rsplit_once(':') else { return Vec::new() };
-    let found = gjallarhorn_client::addresses(host.trim_matches(['[', ']']), 0);
+    let found = gjallarhorn_client::addresses(bare(address), 0);
     found.into_iter().flatten().map(|found| found.ip()).collect()
 }
 

@@ -10,6 +10,7 @@ use super::prometheus::{Answer, Target};
 use super::targets::Targets;
 use crate::alerts::SETTINGS;
 use crate::config::Config;
+use crate::names::{is_ip, short};
 use crate::terminal::print;
 use crate::verbs::system::{hostname, until};
 
@@ -54,7 +55,7 @@ pub(super) fn second_machine(standby: &Other, targets: &Targets) -> String {
     let (own, other) = (hostname(), &standby.name);
     let hosts = targets.hosts().filter(|(name, _)| *name != own && name != other).map(|(name, address)| {
         let address = address.trim_end_matches(":19134");
-        if address.split('.').next() == Some(name) { format!(" {address}") } else { format!(" {name}={address}") }
+        if short(address) == name && !is_ip(address) { format!(" {address}") } else { format!(" {name}={address}") }
     });
     format!(
         "\nThis machine is ready. Unless {other} is set up already, do that within five minutes, or its router is reported as down. There, \

@@ -12,6 +12,7 @@ use super::cluster::Other;
 use super::daemon::{ALERTMANAGER, Daemon, PROMETHEUS};
 use super::hosts::{self, Host};
 use super::{File, Kind, Reader, network};
+use crate::names::without_port;
 use crate::terminal::print;
 use crate::verbs::system::hostname;
 
@@ -160,8 +161,7 @@ impl Targets {
     /// Removes a host by its name or its address.
     pub(super) fn remove(&mut self, text: &str) -> Result<()> {
         let text = text.split('=').next().unwrap_or_default();
-        let is_address =
-            |target: &String| target == text || target.rsplit_once(':').is_some_and(|(host, _)| host == text);
+        let is_address = |target: &String| target == text || without_port(target) == text;
         let is_meant =
             |group: &&Group| group.label("instance").eq_ignore_ascii_case(text) || group.targets.iter().any(is_address);
         let Some(name) = self.exporters.groups.iter().find(is_meant).map(|group| group.label("instance").to_owned())

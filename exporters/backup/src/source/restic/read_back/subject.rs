@@ -77,7 +77,7 @@ fn own_paths(stored: &Stored) -> impl Iterator<Item = &str> {
 }
 
 fn folders<'a>(stored: &Stored, wanted: &'a Wanted, links: &mut Links) -> Vec<Folder<'a>> {
-    let short = |host: &str| host.split('.').next().unwrap_or_default().to_ascii_lowercase();
+    let short = |host: &str| gjallarhorn_text::host::short(host).to_ascii_lowercase();
     let host = short(&stored.origin.host);
     let is_here = host == short(&wanted.host) && !wanted.folders.is_empty();
     let given: Vec<_> = own_paths(stored).filter(|_| is_here).map(|path| (path, links.end_of(path))).collect();
