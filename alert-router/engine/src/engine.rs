@@ -172,11 +172,12 @@ impl Engine {
     }
 
     /// The same for a target that accepts only few more messages: all notifications of a kind are combined into one.
+    #[deprecated(since = "0.3.0", note = "use `next_beside` with `combine`")]
     pub fn next_combined(&self, target: &TargetName, now: Timestamp) -> Next {
         plan::next(&self.state, &self.policy, target, now, 1)
     }
 
-    /// The same as [`Engine::next`], or with `combine` as [`Engine::next_combined`], for a router that may have a partner. `view` is
+    /// The same as [`Engine::next`], for a router that may have a partner. `combine` joins all notifications of a kind. `view` is
     /// `None` unless the partner was asked within the last seconds; nothing is sent then.
     pub fn next_beside(&self, target: &TargetName, now: Timestamp, combine: bool, view: Option<&PartnerView>) -> Next {
         partner::next(&self.state, &self.policy, (target, now, if combine { 1 } else { self.policy.storm }), view)

@@ -177,16 +177,35 @@ impl AffectedObject {
 /// The kind of the affected object and the value of its label.
 fn find_object(labels: &PackedLabels) -> Option<(&'static Kind, String)> {
     let by_label = |kind: &'static Kind| Some((kind, kind.labels.iter().find_map(|label| value(labels, label))?));
-    let pod_if = |is_affected: bool| by_label(&POD).filter(|_| is_affected);
-    let probed = value(labels, "instance").filter(|instance| instance.contains("://"));
-    probed
-        .map(|address| (&ADDRESS, without_scheme(&address)))
-        .or_else(|| OBJECTS.iter().find_map(by_label))
-        .or_else(|| pod_if(is_from_kubernetes(labels)))
-        .or_else(|| by_label(kind_of_name(labels)))
-        .or_else(|| HOST_PARTS.iter().find_map(by_label))
-        .or_else(|| pod_if(Reporter::of(labels) == Reporter::Itself))
-        .or_else(|| by_label(&NAMESPACE).filter(|_| node(labels).is_none() && !runs_beside_prometheus(labels)))
+    // A probe has the URL that it checks as its instance.
+    if let Some(instance) = value(labels, "instance")
+        && instance.contains("://")
+    {
+        return Some((&ADDRESS, without_scheme(&instance)));
+    }
+    if let Some(object) = OBJECTS.iter().find_map(by_label) {
+        return Some(object);
+    }
+    if is_from_kubernetes(labels)
+        && let Some(pod) = by_label(&POD)
+    {
+        return Some(pod);
+    }
+    if let Some(named) = by_label(kind_of_name(labels)) {
+        return Some(named);
+    }
+    if let Some(part) = HOST_PARTS.iter().find_map(by_label) {
+        return Some(part);
+    }
+    // The pod that was scraped is affected only if it reports about itself.
+    if Reporter::of(labels) == Reporter::Itself
+        && let Some(pod) = by_label(&POD)
+    {
+        return Some(pod);
+    }
+    // A host says more than a namespace.
+    let namespace = by_label(&NAMESPACE)?;
+    if node(labels).is_some() || runs_beside_prometheus(labels) { None } else { Some(namespace) }
 }
 
 /// Whether the namespace is that of an exporter and of Prometheus, and so does not hint at what the exporter watches.

@@ -71,46 +71,57 @@ struct Both<'a> {
 
 impl Both<'_> {
     fn what(&self, candidate: &Candidate<'_>, policy: &Policy) -> Option<What> {
-        let (group, severity) = (self.group, candidate.pending.severity);
-        let announcement = || What::Announcement { severity, is_outdated: !self.has_same_alerts() };
+        let severity = candidate.pending.severity;
+        let announcement = || Some(What::Announcement { severity, is_outdated: !self.has_same_alerts() });
+        // The partner's warning does not announce a critical alert.
         let is_as_severe = self.theirs.severity >= Some(severity);
-        // Only the standby leaves an edit to the other. If both did, each might rely on the other.
-        let has_edited = || policy.is_standby() && self.answers && self.theirs.is_current && self.shows_the_same();
         match candidate.pending.kind {
             Kind::Resolved | Kind::ResolvedLate | Kind::Digest(Digest::Infos) if self.has_sent_end() => Some(What::End),
-            Kind::Firing | Kind::Escalated | Kind::Joined => {
-                let is_new = |alert: &&TrackedAlert| alert.fired_revision > self.own.announced_revision;
-                let is_told = match group.uninhibited().any(|alert| is_new(&alert)) {
-                    true => self.knows_all(group.uninhibited().filter(is_new)),
-                    false => self.knows_all(group.uninhibited()),
-                };
-                (is_as_severe && is_told).then(announcement)
-            }
-            Kind::ResolvedLate | Kind::Digest(Digest::Infos) => {
-                let is_new = |alert: &&TrackedAlert| alert.fired_revision > self.own.sent_revision;
-                let new = group.alerts.iter().filter(is_new).filter(|alert| !alert.is_inhibited() && !alert.superseded);
-                (is_as_severe && self.knows_all(new)).then(announcement)
-            }
-            Kind::Reminder => {
-                let interval = group.reminder_interval.unwrap_or_else(|| policy.reminders.interval(severity));
-                let is_recent = self.theirs.sent_at.is_some_and(|at| candidate.pending.since.since(at) < interval / 2);
-                (is_recent && self.knows_all(group.uninhibited())).then(announcement)
-            }
-            Kind::Repost if self.usable_message().is_some() && self.knows_all(group.uninhibited()) => {
+            Kind::Firing | Kind::Escalated | Kind::Joined if is_as_severe && self.knows_unannounced() => announcement(),
+            Kind::ResolvedLate | Kind::Digest(Digest::Infos) if is_as_severe && self.knows_unsent() => announcement(),
+            Kind::Reminder if self.has_reminded(candidate, policy) => announcement(),
+            Kind::Repost if self.usable_message().is_some() && self.knows_all(self.group.uninhibited()) => {
                 Some(What::Message)
             }
-            Kind::Repost => (self.theirs.message.is_none() && has_edited()).then_some(What::Content),
-            Kind::Edit => {
-                let id = |message: &Option<MainMessage>| message.as_ref().map(|message| message.id.clone());
-                (id(&self.own.main_message) == id(&self.theirs.message) && has_edited()).then_some(What::Content)
-            }
-            Kind::Data => {
-                let is_later = self.theirs.data_sent_at > self.own.data_sent_at.map(|at| at.after(SLACK));
-                let unknown = self.theirs.shows_unknown;
-                (is_later && self.shows_the_same()).then_some(What::Data { unknown })
-            }
-            Kind::Resolved | Kind::Digest(_) => None,
+            Kind::Repost if self.theirs.message.is_none() && self.has_edited(policy) => Some(What::Content),
+            Kind::Edit if self.has_same_message() && self.has_edited(policy) => Some(What::Content),
+            Kind::Data if self.has_reported_data() => Some(What::Data { unknown: self.theirs.shows_unknown }),
+            _ => None,
         }
+    }
+
+    /// Whether the partner has announced the alerts that this router has not. If none is new, it must have announced all.
+    fn knows_unannounced(&self) -> bool {
+        let mut new =
+            self.group.uninhibited().filter(|alert| alert.fired_revision > self.own.announced_revision).peekable();
+        if new.peek().is_some() { self.knows_all(new) } else { self.knows_all(self.group.uninhibited()) }
+    }
+
+    /// Whether it has announced the alerts that fired since this router's last message, also those that have ended.
+    fn knows_unsent(&self) -> bool {
+        let new = self.group.alerts.iter().filter(|alert| alert.fired_revision > self.own.sent_revision);
+        self.knows_all(new.filter(|alert| !alert.is_inhibited() && !alert.superseded))
+    }
+
+    /// The reminders of two routers are not due at the same time, so any message in the second half of the interval counts.
+    fn has_reminded(&self, candidate: &Candidate<'_>, policy: &Policy) -> bool {
+        let Some(sent_at) = self.theirs.sent_at else { return false };
+        let interval = self.group.reminder_interval.unwrap_or(policy.reminders.interval(candidate.pending.severity));
+        candidate.pending.since.since(sent_at) < interval / 2 && self.knows_all(self.group.uninhibited())
+    }
+
+    /// Only the standby leaves an edit to the other. If both did, each might rely on the other.
+    fn has_edited(&self, policy: &Policy) -> bool {
+        policy.is_standby() && self.answers && self.theirs.is_current && self.shows_the_same()
+    }
+
+    fn has_same_message(&self) -> bool {
+        self.own.main_message.as_ref().map(|own| &own.id) == self.theirs.message.as_ref().map(|theirs| &theirs.id)
+    }
+
+    /// Whether it has said that data is missing or back, later than this router did.
+    fn has_reported_data(&self) -> bool {
+        self.theirs.data_sent_at > self.own.data_sent_at.map(|at| at.after(SLACK)) && self.shows_the_same()
     }
 
     /// The partner's main message, unless it was seen to be deleted.

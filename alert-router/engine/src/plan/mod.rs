@@ -213,40 +213,56 @@ fn compose(
     let Selection { kind, mut candidates } = selection;
     limit(&mut candidates);
     let nothing_sent = DeliveryState::default();
-    let deliveries = candidates.iter().map(|candidate| candidate.group.delivery_state(target).unwrap_or(&nothing_sent));
-    let deliveries: Vec<&DeliveryState> = deliveries.collect();
-    let (first, first_delivery) = (candidates.first()?, *deliveries.first()?);
-    let main_message = first_delivery.main_message.as_ref();
-    let groups =
-        candidates.iter().zip(&deliveries).map(|(candidate, delivery)| notified_group(candidate, kind, delivery));
-    let failures: Vec<&Failures> = deliveries.iter().map(|delivery| &delivery.failures).collect();
+    let first = candidates.first()?;
+    let first_delivery = first.group.delivery_state(target).unwrap_or(&nothing_sent);
     let seed = seed(kind, first, first_delivery, target);
     // Two routers count episodes and revisions by themselves, so the same numbers may mean another notification.
     let seed = if policy.is_standby() { hash(["standby", &seed]) } else { seed };
     let may_have_arrived = first_delivery.unknown_seed.as_ref() == Some(&seed);
-    let unaccepted = first.pending.unaccepted.as_ref();
-    let failure_reason = failures.iter().find_map(|failures| failures.reason.clone());
-    Some(Notification {
+    let edits = match &first_delivery.main_message {
+        Some(message) if kind == Kind::Edit => Some(message.id.clone()),
+        _ => None,
+    };
+    let was_announced = candidates.iter().all(|candidate| fallback::has_announced(candidate.group, target));
+    let mut notification = Notification {
         attempt: AttemptId { target: target.clone(), number: target_state.last_attempt + 1 },
         can,
         kind,
-        groups: groups.collect(),
-        edits: main_message.filter(|_| kind == Kind::Edit).map(|message| message.id.clone()),
+        groups: Vec::with_capacity(candidates.len()),
+        edits,
         main_message: !matches!(kind, Kind::Digest(_)) && first.pending.main_message,
-        plain: failures.iter().any(|failures| failures.plain),
-        retried: failures.iter().any(|failures| failures.count > 0),
-        severity: candidates.iter().map(|candidate| candidate.pending.severity).max().unwrap_or_default(),
+        plain: false,
+        retried: false,
+        severity: first.pending.severity,
         at: now,
-        since: candidates.iter().map(|candidate| candidate.since()).min().unwrap_or(now),
-        held_up: unaccepted
-            .map(|unaccepted| unaccepted.reason.clone())
-            .or(failure_reason)
-            .or_else(|| target_state.failure_reason.clone()),
-        quiet: first.group.is_notice()
-            || candidates.iter().all(|candidate| fallback::has_announced(candidate.group, target)),
-        possibly_repeated: may_have_arrived || failures.iter().any(|failures| failures.possibly_repeated),
+        since: first.since(),
+        held_up: first.pending.unaccepted.as_ref().map(|unaccepted| unaccepted.reason.clone()),
+        quiet: first.group.is_notice() || was_announced,
+        possibly_repeated: may_have_arrived,
         seed,
-    })
+    };
+    for candidate in &candidates {
+        add_group(&mut notification, candidate, candidate.group.delivery_state(target).unwrap_or(&nothing_sent));
+    }
+    // Without a failure of its own, it may have waited behind another notification.
+    if notification.held_up.is_none() {
+        notification.held_up.clone_from(&target_state.failure_reason);
+    }
+    Some(notification)
+}
+
+/// A notification is as severe as its worst group and as old as its oldest. It inherits the failed attempts of each.
+fn add_group(notification: &mut Notification, candidate: &Candidate<'_>, delivery: &DeliveryState) {
+    notification.groups.push(notified_group(candidate, notification.kind, delivery));
+    notification.severity = notification.severity.max(candidate.pending.severity);
+    notification.since = notification.since.min(candidate.since());
+    let Failures { plain, count, possibly_repeated, reason, .. } = &delivery.failures;
+    notification.plain |= plain;
+    notification.retried |= *count > 0;
+    notification.possibly_repeated |= possibly_repeated;
+    if notification.held_up.is_none() {
+        notification.held_up.clone_from(reason);
+    }
 }
 
 /// Removes what does not fit into one digest. It is sent with the next one.

@@ -19,12 +19,7 @@ const MAX_SPANS: usize = 21;
 pub(super) fn render(content: &Content, notification: &Notification) -> ChatMessage {
     let shows_all = discord::shows_all(notification) || !notification.can.edit;
     let is_rich = !notification.plain;
-    let mut before: Vec<Vec<Span>> = content.note.iter().map(|note| plain(note)).collect();
-    if is_rich {
-        let action = content.action.iter().filter(|_| notification.kind != Kind::Resolved);
-        before.extend(action.map(|action| [vec![Span::Bold("Do: ".to_owned())], with_code(action)].concat()));
-        before.extend(content.description.iter().filter(|_| shows_all).map(|text| with_code(text)));
-    }
+    let before = introduction(content, notification, shows_all);
     let after = if shows_all { details(content, is_rich) } else { Vec::new() };
     let line = escape::chat(&content.line);
     let footer = if shows_all && is_rich { escape::chat(&content.footer) } else { String::new() };
@@ -36,20 +31,39 @@ pub(super) fn render(content: &Content, notification: &Notification) -> ChatMess
     let has_news = notification.edits.is_none() || notification.groups.iter().any(|group| !group.alerts.is_empty());
     let needs_file = shows_all && notification.can.attach && has_news && (content.attach_list || !is_complete);
     let silent = discord::is_silent(content, notification) || (!shows_all && content.resolved);
-    let links = content.links.iter().filter(|_| is_rich && (shows_all || !content.resolved));
+    let announces = notification.announces() && !silent && notification.severity > Severity::Info;
+    // A short reply that reports the end leaves the links to the main message.
+    let links = if is_rich && (shows_all || !content.resolved) { &content.links[..] } else { &[] };
     let mut paragraphs = [before, vec![plain(&list)], after].concat();
     paragraphs.retain(|spans| !spans.is_empty());
     ChatMessage {
         line,
         paragraphs,
         footer,
-        links: links.map(|link| Link { label: link.label.clone(), url: link.url.clone() }).collect(),
+        links: links.iter().map(|link| Link { label: link.label.clone(), url: link.url.clone() }).collect(),
         silent,
-        announces: Some(notification.severity)
-            .filter(|severity| notification.announces() && !silent && *severity > Severity::Info),
-        reply_to: content.main_message_id.clone().filter(|_| !shows_all && is_rich),
+        announces: announces.then_some(notification.severity),
+        reply_to: if is_rich && !shows_all { content.main_message_id.clone() } else { None },
         attachment: needs_file.then(|| discord::attachment(content)),
     }
+}
+
+/// The paragraphs before the alerts: the note, what to do, and the description.
+fn introduction(content: &Content, notification: &Notification, shows_all: bool) -> Vec<Vec<Span>> {
+    let mut paragraphs: Vec<Vec<Span>> = content.note.iter().map(|note| plain(note)).collect();
+    // The service has refused the full message, perhaps because of the rule's texts.
+    if notification.plain {
+        return paragraphs;
+    }
+    if notification.kind != Kind::Resolved
+        && let Some(action) = &content.action
+    {
+        paragraphs.push([vec![Span::Bold("Do: ".to_owned())], with_code(action)].concat());
+    }
+    if shows_all && let Some(description) = &content.description {
+        paragraphs.push(with_code(description));
+    }
+    paragraphs
 }
 
 /// What the alerts do not say, the facts and the timeline.

@@ -246,23 +246,31 @@ impl Inhibitions {
         buckets.flat_map(|bucket| bucket.opposite()).filter_map(|bucket| self.free_targets.get(&bucket)).flatten()
     }
 
-    /// The alerts that can inhibit this one: first the one that does, then the most severe of each rule. One that is less severe cannot,
-    /// and neither can one that is itself inhibited by this alert, because then nobody would be notified.
+    /// The alerts that can inhibit this one: first the one that does, then the most severe of each rule.
     pub(crate) fn sources(&self, target: &AlertRef) -> impl Iterator<Item = &AlertRef> {
-        let entry = self.alerts.get(target);
-        let severity = entry.map_or(Severity::Critical, |entry| entry.severity);
-        let buckets = entry.into_iter().flat_map(|entry| &entry.target_in).flat_map(|bucket| bucket.opposite());
-        let sources = buckets.flat_map(move |bucket| {
-            let sources = self.sources.get(&bucket).into_iter().flatten();
-            let as_severe = sources.take_while(move |(Reverse(source), _)| *source >= severity);
-            as_severe.map(|(_, source)| source).filter(move |source| bucket.allows(source, target))
-        });
-        let present = entry.and_then(|entry| entry.inhibited_by.as_ref());
-        let in_doubt = entry.is_some_and(|entry| entry.in_doubt);
-        let is_known =
-            move |source: &&AlertRef| self.alerts.get(source).is_some_and(|entry| in_doubt || !entry.unknown);
-        let sources = present.into_iter().chain(sources).filter(is_known);
-        sources.filter(move |source| !self.chain(source).any(|one| one == target))
+        // An iterator, so that a storm does not make a list of all sources for each alert.
+        self.alerts.get(target).into_iter().flat_map(move |entry| {
+            let buckets = entry.target_in.iter().flat_map(|bucket| bucket.opposite());
+            let by_rules = buckets.flat_map(move |bucket| self.sources_in(bucket, target, entry.severity));
+            entry.inhibited_by.iter().chain(by_rules).filter(move |source| self.can_explain(source, target, entry))
+        })
+    }
+
+    /// The sources that one rule has for an alert. One that is less severe than the alert cannot inhibit it.
+    fn sources_in(&self, bucket: Bucket, target: &AlertRef, severity: Severity) -> impl Iterator<Item = &AlertRef> {
+        let sources = self.sources.get(&bucket).into_iter().flatten();
+        let as_severe = sources.take_while(move |(Reverse(source), _)| *source >= severity);
+        as_severe.map(|(_, source)| source).filter(move |source| bucket.allows(source, target))
+    }
+
+    fn can_explain(&self, source: &AlertRef, target: &AlertRef, of_target: &Entry) -> bool {
+        let Some(of_source) = self.alerts.get(source) else { return false };
+        // An alert without data never inhibits an alert with data.
+        if of_source.unknown && !of_target.in_doubt {
+            return false;
+        }
+        // If two alerts inhibited each other, nobody would be notified.
+        !self.chain(source).any(|one| one == target)
     }
 
     /// An alert, the one that inhibits it, the one that inhibits that one, and so on.

@@ -29,15 +29,18 @@ pub(super) struct Index<'a> {
     stores: Stores<'a>,
 }
 
+/// A reason, and the target that it is about, if there is one.
+pub(super) type Why<'a> = (Reason, Option<&'a str>);
+
 /// What the targets have of some data.
 #[derive(Default)]
 pub(super) struct Matches<'a> {
     /// Its backups, each with its target and where it is.
     pub(super) versions: Vec<Of<'a, Location>>,
     /// Why it may be in a backup, and that target.
-    pub(super) doubts: Vec<(Reason, &'a str)>,
+    pub(super) doubts: Vec<Why<'a>>,
     /// Why it is in none, and the target that leaves it out.
-    pub(super) causes: Vec<(Reason, &'a str)>,
+    pub(super) causes: Vec<Why<'a>>,
     /// Whether a target that could take it has made no backup since it was created.
     pub(super) is_waiting: bool,
     /// The backups that are known to be no copy of it, by target and time.
@@ -95,10 +98,10 @@ impl<'a> Index<'a> {
                 Answer::Yes => self.add(target, version, data, &mut found),
                 _ if !version.is_current => {}
                 Answer::Perhaps(_) if self.location(version, data) == Location::SamePool => {
-                    found.causes.push((Reason::SamePool, target))
+                    found.causes.push((Reason::SamePool, Some(target)))
                 }
-                Answer::Perhaps(reason) => found.doubts.push((reason, target)),
-                Answer::Excluded => found.causes.push((Reason::Excluded, target)),
+                Answer::Perhaps(reason) => found.doubts.push((reason, Some(target))),
+                Answer::Excluded => found.causes.push((Reason::Excluded, Some(target))),
                 Answer::No => {}
             }
         }
@@ -130,11 +133,11 @@ impl<'a> Index<'a> {
                 _ if !is_among || !version.is_current => {}
                 // These have no driver that takes snapshots.
                 (Volume::HostPath(_), _) | (Volume::Local(_) | Volume::Nfs { .. }, Location::SamePool) => {}
-                (_, Location::SamePool) => found.causes.push((Reason::SamePool, target)),
+                (_, Location::SamePool) => found.causes.push((Reason::SamePool, Some(target))),
                 _ if self.is_declared(target, data) && version.time >= data.created.as_second() => {
                     self.add(target, version, data, found)
                 }
-                _ => found.doubts.push((Reason::Unnamed, target)),
+                _ => found.doubts.push((Reason::Unnamed, Some(target))),
             }
         }
     }
@@ -149,7 +152,7 @@ impl<'a> Index<'a> {
         match version.volume.as_ref().map(|volume| volume.bytes) {
             // Velero reports success for a volume whose mount it does not see.
             Some(0) if data.dataset.is_none_or(|dataset| dataset.has_data) => {
-                found.causes.push((Reason::Part, target));
+                found.causes.push((Reason::Part, Some(target)));
                 found.refuted.push((target, version.time));
             }
             // The data may have grown since, and a zvol counts deleted files.
@@ -159,7 +162,7 @@ impl<'a> Index<'a> {
                     && self.location(version, data) != Location::SamePool
                     && !self.is_declared(target, data) =>
             {
-                found.doubts.push((Reason::Part, target))
+                found.doubts.push((Reason::Part, Some(target)))
             }
             _ => self.add(target, version, data, found),
         }
@@ -177,13 +180,13 @@ impl<'a> Index<'a> {
                 !read.volumes.named(data.name).is_empty()
                     || !read.with_dumps.iter().any(|name| name == data.namespace())
             }
-            _ => found.causes.contains(&(Reason::Excluded, target)),
+            _ => found.causes.contains(&(Reason::Excluded, Some(target))),
         };
         if is_refuted {
             found.refuted.push((target, version.time));
         } else if read.read_back.as_ref().and_then(|found| found.is_damaged()) == Some(true) {
             // Nothing says in which files of a damaged repository it is.
-            found.doubts.push((Reason::Unreadable, target));
+            found.doubts.push((Reason::Unreadable, Some(target)));
         } else {
             self.add(target, version, data, found);
         }
@@ -201,17 +204,17 @@ impl<'a> Index<'a> {
         self.by_declaration(target, holder, data, found);
         if let Some(read) = holder.read.as_ref().filter(|_| data.claim.is_some()) {
             if read.volumes.failed.values().any(|failed| failed.contains(data.name)) {
-                found.causes.push((Reason::Part, target));
+                found.causes.push((Reason::Part, Some(target)));
             }
             match read.store.as_ref().filter(|store| is_store(store, data)) {
                 Some(_) if holder.location.strip_prefix("namespace ") == Some(data.namespace()) => found.is_copy = true,
                 // A store outside the namespace of Velero may have other buckets.
-                Some(_) => found.doubts.push((Reason::HoldsBackups, target)),
+                Some(_) => found.doubts.push((Reason::HoldsBackups, Some(target))),
                 None => {}
             }
         }
         if holder.tool == "velero" && is_host_path {
-            found.causes.push((Reason::HostPath, target));
+            found.causes.push((Reason::HostPath, Some(target)));
         }
         let Some(dataset) = data.whole() else { return };
         found.is_copy |= holder.replica.as_ref().is_some_and(|replica| is_within(&dataset.name, replica));
@@ -220,7 +223,7 @@ impl<'a> Index<'a> {
             found.is_copy |= folder == point;
             let is_backed_up = found.versions.iter().any(|(of, ..)| *of == target);
             if holder.tool == "restic" && folder.parent() == Some(point) && !is_backed_up {
-                found.doubts.push((Reason::HoldsBackups, target));
+                found.doubts.push((Reason::HoldsBackups, Some(target)));
             }
         }
     }
@@ -228,15 +231,15 @@ impl<'a> Index<'a> {
     fn of_dataset(&self, dataset: &Dataset, data: &Data<'_>, found: &mut Matches<'a>) {
         found.is_copy |= data.is_whole && dataset.usage == Usage::Received;
         if dataset.has_snapshots {
-            found.causes.push((Reason::SamePool, ""));
+            found.causes.push((Reason::SamePool, None));
         }
         let above = Path::new(&dataset.name).ancestors().skip(1).filter_map(|name| self.datasets.get(name.to_str()?));
         let is_replica = |(_, (), version): &&Of<'_, ()>| self.location(version, data) != Location::SamePool;
-        let replicated = above.flatten().find(is_replica).map(|(target, ..)| (Reason::NotReplicated, *target));
+        let replicated = above.flatten().find(is_replica).map(|(target, ..)| (Reason::NotReplicated, Some(*target)));
         let is_seen =
             self.datasets.get(dataset.name.as_str()).is_some_and(|own| own.iter().any(|one| is_replica(&one)));
         if dataset.is_sent && !is_seen && replicated.is_none() {
-            found.doubts.push((Reason::Elsewhere, ""));
+            found.doubts.push((Reason::Elsewhere, None));
         }
         found.causes.extend(replicated);
     }
@@ -245,10 +248,10 @@ impl<'a> Index<'a> {
         let location = self.location(version, data);
         match location {
             Location::SamePool => {
-                found.causes.push((Reason::SamePool, target));
+                found.causes.push((Reason::SamePool, Some(target)));
                 found.refuted.push((target, version.time));
             }
-            Location::Unknown if version.is_current => found.doubts.push((Reason::Storage, target)),
+            Location::Unknown if version.is_current => found.doubts.push((Reason::Storage, Some(target))),
             _ => {}
         }
         found.versions.push((target, location, version));

@@ -58,23 +58,29 @@ fn expiry(version: &Version, now: i64) -> Option<i64> {
 
 fn predecessor(data: &Data<'_>, holders: &BTreeMap<String, Holder>, now: i64) -> Option<Predecessor> {
     let claim = data.claim?;
-    let all = holders.iter().flat_map(|(target, holder)| {
-        holder.read.iter().flat_map(|read| read.volumes.named(data.name)).map(move |copy| (target, holder, copy))
-    });
-    let is_own = |copy: &VolumeCopy| copy.uid.as_ref().is_none_or(|uid| *uid == claim.uid);
-    let (own, earlier): (Vec<_>, Vec<_>) = all.partition(|(_, _, copy)| is_own(copy));
-    let copied = own.iter().max_by_key(|(_, _, copy)| copy.backup.finished).map(|(_, _, copy)| copy.bytes);
-    let is_settled = copied.is_some() || now - claim.created.as_second() > RESTORING;
-    let bytes_now = copied.max(data.whole().and_then(|dataset| dataset.size)).filter(|_| is_settled)?;
+    let (mut own, mut earlier) = (Vec::new(), Vec::new());
+    for (target, holder) in holders {
+        let Some(read) = &holder.read else { continue };
+        for copy in read.volumes.named(data.name) {
+            match &copy.uid {
+                Some(uid) if *uid != claim.uid => earlier.push((target, holder, copy)),
+                _ => own.push(copy),
+            }
+        }
+    }
+    let size = data.whole().and_then(|dataset| dataset.size);
+    let bytes_now = match own.iter().max_by_key(|copy| copy.backup.finished) {
+        Some(newest) => newest.bytes.max(size.unwrap_or(0)),
+        // A restore may still be filling the new claim.
+        None if now - claim.created.as_second() <= RESTORING => return None,
+        None => size?,
+    };
+    // Only the last backup of an earlier claim shows what that claim had when it was deleted.
     let is_last = |copy: &VolumeCopy| {
         earlier.iter().all(|(_, _, other)| other.uid != copy.uid || other.backup.finished <= copy.backup.finished)
     };
-    let counts = |holder: &Holder, copy: &VolumeCopy| {
-        let day = jiff::tz::TimeZone::UTC.to_datetime(copy.backup.data_time()).date();
-        copy.bytes >= SMALL && is_last(copy) && Some(day) > holder.usual_since
-    };
-    let (target, _, copy) =
-        earlier.iter().filter(|(_, holder, copy)| counts(holder, copy)).max_by_key(|(_, _, copy)| copy.bytes)?;
+    let missed = earlier.iter().filter(|(_, holder, copy)| may_be_missed(copy, holder) && is_last(copy));
+    let (target, _, copy) = missed.max_by_key(|(_, _, copy)| copy.bytes)?;
     Some(Predecessor {
         target: (*target).clone(),
         backup: copy.backup_name.clone(),
@@ -82,4 +88,10 @@ fn predecessor(data: &Data<'_>, holders: &BTreeMap<String, Holder>, now: i64) ->
         bytes: copy.bytes,
         bytes_now,
     })
+}
+
+/// With `usual-since`, the user has accepted the loss of all that is older.
+fn may_be_missed(copy: &VolumeCopy, holder: &Holder) -> bool {
+    let day = jiff::tz::TimeZone::UTC.to_datetime(copy.backup.data_time()).date();
+    copy.bytes >= SMALL && Some(day) > holder.usual_since
 }

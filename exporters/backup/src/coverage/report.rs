@@ -19,6 +19,7 @@ const SERIES_LIMIT: usize = 40_000;
 pub(super) fn samples(rows: &[Row]) -> Snapshot {
     let mut out = Snapshot::builder(SERIES_LIMIT);
     for Row { state, kind, name, reason, target, .. } in rows {
+        let target = target.as_deref().unwrap_or_default();
         out.push(&family::DATA_STATE, [kind.word(), name, state.word(), reason.word(), target], 1_u64);
     }
     for (name, Outlook { expiry, predecessor }) in outlooks(rows) {

@@ -1,5 +1,6 @@
 //! Pure: whether each claim and dataset has a copy on other disks.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
@@ -7,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::data::{Data, Originals};
 use super::disks::Naming;
 use super::holdings::Holder;
-use super::matching::{Index, Matches, names};
+use super::matching::{Index, Matches, Why, names};
 use super::outlook::Outlook;
 use crate::config::coverage::Config;
 use crate::model::coverage::{DataType, Location, Reason, State};
@@ -23,7 +24,7 @@ pub(super) struct Row {
     pub(super) name: String,
     pub(super) reason: Reason,
     /// The target of its copy, or the one that leaves it out.
-    pub(super) target: String,
+    pub(super) target: Option<String>,
     pub(super) copy: Option<DataCopy>,
     pub(super) size: Option<u64>,
     /// `None` for a dataset, and until Velero has been read.
@@ -53,6 +54,20 @@ pub(super) struct DataCopy {
     /// Whether the newest good backup of a schedule has it.
     #[serde(rename = "is-current")]
     pub(super) is_current: bool,
+}
+
+impl DataCopy {
+    /// Whether it is known to be on other disks than its data.
+    fn is_real(&self) -> bool {
+        self.place < Location::Unknown
+    }
+
+    /// Higher for a copy that protects better. Its age matters only among copies that are equally safe.
+    fn rank(&self, now: i64) -> impl Ord + use<> {
+        let is_kept_up = self.is_real() && self.is_current;
+        let is_fresh = is_kept_up && now <= self.deadline;
+        (is_fresh, is_kept_up, self.place != Location::SamePool, self.time, Reverse(self.place))
+    }
 }
 
 /// What is remembered over a restart, by the type and the name of the data.
@@ -101,20 +116,10 @@ impl Judge<'_> {
                 *remembered = Remembered { created: data.created.as_second(), ..Remembered::default() };
             }
             let mut found = index.matches(data);
-            found.doubts.extend(unread.filter(|_| !remembered.is_lacking).map(|target| (Reason::Unreadable, target)));
-            // Its copy may be a replica of a dataset that is not in the list.
-            let is_unlisted =
-                self.lacks_datasets && data.dataset.is_none() && self.originals.is_here(data.disks.host.as_deref());
-            found.doubts.extend((is_unlisted && !remembered.is_lacking).then_some((Reason::Unreadable, "")));
-            // Its NFS server may be this machine, whose backups had it.
-            let was_here =
-                remembered.copy.as_ref().is_some_and(|copy| ["zfs", "restic", "kopia"].contains(&copy.tool.as_str()));
-            found
-                .doubts
-                .extend((was_here && data.disks.naming == Naming::Unresolved).then_some((Reason::Unreadable, "")));
+            found.doubts.extend(self.blind_spots(data, remembered, unread));
             let outlook =
                 (knows_volumes && data.claim.is_some()).then(|| Outlook::of(data, &found, self.holders, self.now));
-            let row = self.row(data, found, remembered).with(outlook);
+            let row = self.row(data, &found, remembered).with(outlook);
             (remembered.seen, remembered.is_lacking) = (today, matches!(row.state, State::None | State::Dropped));
             remembered.is_scratch = row.state == State::Scratch;
             row
@@ -125,91 +130,113 @@ impl Judge<'_> {
         rows
     }
 
-    fn row(&self, data: &Data<'_>, mut found: Matches<'_>, remembered: &mut Remembered) -> Row {
-        let copy = self.best(&found, remembered);
-        let is_real = |copy: &&DataCopy| copy.place < Location::Unknown;
-        let (had_copy, real) = (remembered.copy.is_some(), copy.as_ref().filter(is_real));
-        let is_by_hand =
-            real.is_some_and(|copy| copy.is_current) && !remembered.copy.as_ref().is_some_and(|copy| copy.is_current);
-        // The backups of a cluster are not seen from here, or the list of its claims is not.
-        let is_volume = self.originals.claims.is_none()
-            && data.name.rsplit('/').next().is_some_and(|name| name.starts_with("pvc-"));
-        if is_volume || names(&self.config.elsewhere.0, data) {
-            found.doubts.push((Reason::Elsewhere, ""));
-        }
-        let of_copy = (Reason::Nothing, copy.as_ref().map_or("", |copy| &copy.target));
-        // The same doubt as before a restart, until the target is read.
-        let unplaced = copy.as_ref().filter(|copy| copy.is_current && copy.place == Location::Unknown);
-        let doubt =
-            found.doubts.iter().copied().chain(unplaced.map(|copy| (Reason::Storage, copy.target.as_str()))).min();
-        let lacking = found
-            .causes
-            .iter()
-            .copied()
-            .max_by_key(|(reason, target)| (std::cmp::Reverse(*reason), !target.is_empty()));
-        let lacking = lacking.unwrap_or((Reason::NotIncluded, ""));
-        let (state, (reason, target)) = match (real.filter(|copy| copy.is_current), doubt) {
-            _ if data.is_scratch() || names(&self.config.scratch.0, data) => (State::Scratch, of_copy),
-            (Some(copy), _) if self.now <= copy.deadline => (State::Covered, of_copy),
-            _ if found.is_copy => (State::Copy, of_copy),
-            (Some(_), _) if !(is_by_hand && had_copy) => (State::Late, of_copy),
-            (_, Some(doubt)) => (State::Unknown, doubt),
-            _ if had_copy => (State::Dropped, (lacking.0, remembered.copy.as_ref().map_or("", |copy| &copy.target))),
-            _ if found.is_waiting && self.now - data.created.as_second() < self.lasts => {
-                (State::New, (Reason::Nothing, ""))
+    /// Why the data may have a copy that cannot be seen from here. `unread` is a target that has not been read.
+    fn blind_spots<'a>(&self, data: &Data<'_>, remembered: &Remembered, unread: Option<&'a str>) -> Vec<Why<'a>> {
+        let mut doubts = Vec::new();
+        // Data that is known to lack a copy does not become unknown when a reading fails.
+        if !remembered.is_lacking {
+            if unread.is_some() {
+                doubts.push((Reason::Unreadable, unread));
             }
-            _ => (State::None, lacking),
-        };
-        let (name, size) = (data.name.to_owned(), data.whole().and_then(|dataset| dataset.size));
-        Row {
-            state,
-            kind: data.kind(),
-            name,
-            reason,
-            target: target.to_owned(),
-            copy: copy.clone(),
-            size,
-            outlook: None,
+            // Its copy may be a replica of a dataset that is not in the list.
+            if self.lacks_datasets && data.dataset.is_none() && self.originals.is_here(data.disks.host.as_deref()) {
+                doubts.push((Reason::Unreadable, None));
+            }
         }
+        // Its NFS server may be this machine, whose backups had it.
+        if let Some(copy) = &remembered.copy
+            && ["zfs", "restic", "kopia"].contains(&copy.tool.as_str())
+            && data.disks.naming == Naming::Unresolved
+        {
+            doubts.push((Reason::Unreadable, None));
+        }
+        // The backups of a cluster are not seen from here, or the list of its claims is not.
+        let is_volume = data.name.rsplit('/').next().is_some_and(|name| name.starts_with("pvc-"));
+        if (is_volume && self.originals.claims.is_none()) || names(&self.config.elsewhere.0, data) {
+            doubts.push((Reason::Elsewhere, None));
+        }
+        doubts
+    }
+
+    fn row(&self, data: &Data<'_>, found: &Matches<'_>, remembered: &mut Remembered) -> Row {
+        let copy = self.best(found, remembered);
+        let current = copy.as_ref().filter(|copy| copy.is_real() && copy.is_current);
+        let of_copy = (Reason::Nothing, copy.as_ref().map(|copy| copy.target.as_str()));
+        // An old copy that was made by hand must not hide that the schedule has dropped the data.
+        let has_left_schedule = matches!(&remembered.copy, Some(scheduled) if !scheduled.is_current);
+        let (state, (reason, target)) = if data.is_scratch() || names(&self.config.scratch.0, data) {
+            (State::Scratch, of_copy)
+        } else if current.is_some_and(|copy| self.now <= copy.deadline) {
+            (State::Covered, of_copy)
+        } else if found.is_copy {
+            (State::Copy, of_copy)
+        } else if current.is_some() && !has_left_schedule {
+            (State::Late, of_copy)
+        } else if let Some(doubt) = main_doubt(found, copy.as_ref()) {
+            (State::Unknown, doubt)
+        } else if let Some(earlier) = &remembered.copy {
+            let (reason, _) = main_cause(found);
+            (State::Dropped, (reason, Some(earlier.target.as_str())))
+        } else if found.is_waiting && self.now - data.created.as_second() < self.lasts {
+            (State::New, (Reason::Nothing, None))
+        } else {
+            (State::None, main_cause(found))
+        };
+        let target = target.map(str::to_owned);
+        let size = data.whole().and_then(|dataset| dataset.size);
+        Row { state, kind: data.kind(), name: data.name.to_owned(), reason, target, copy, size, outlook: None }
     }
 
     /// The copy that counts most. Remembers the best one that a schedule made.
     fn best(&self, found: &Matches<'_>, remembered: &mut Remembered) -> Option<DataCopy> {
-        let rank = |copy: &DataCopy| {
-            let (is_real, is_fresh) = (copy.place < Location::Unknown, copy.is_current && self.now <= copy.deadline);
-            (
-                is_real && is_fresh,
-                is_real && copy.is_current,
-                copy.place != Location::SamePool,
-                copy.time,
-                std::cmp::Reverse(copy.place),
-            )
-        };
-        let copies = |scheduled: bool| {
-            let versions = found.versions.iter().filter(move |(_, _, version)| version.is_scheduled == scheduled);
-            versions.map(|(target, place, version)| DataCopy {
-                target: (*target).to_owned(),
-                tool: self.holders.get(*target).map_or("", |holder| holder.tool).to_owned(),
+        let (mut scheduled, mut by_hand) = (Vec::new(), Vec::new());
+        for &(target, place, version) in &found.versions {
+            let Some(holder) = self.holders.get(target) else { continue };
+            let copies = if version.is_scheduled { &mut scheduled } else { &mut by_hand };
+            copies.push(DataCopy {
+                target: target.to_owned(),
+                tool: holder.tool.to_owned(),
                 time: version.time,
                 deadline: version.deadline,
-                place: *place,
+                place,
                 is_current: version.is_current,
-            })
-        };
+            });
+        }
         // Until its target is read, a copy is as it was. After that, only the reading says whether it still exists.
-        let is_unread = |copy: &DataCopy| self.holders.get(&copy.target).is_some_and(|holder| holder.read.is_none());
-        let scheduled = copies(true).chain(remembered.copy.clone().filter(is_unread)).max_by_key(rank);
-        let is_same = |now: DataCopy| {
-            remembered.copy.as_ref().is_some_and(|old| old.target == now.target && old.place == Location::Unknown)
+        if let Some(old) = &remembered.copy
+            && let Some(holder) = self.holders.get(&old.target)
+            && holder.read.is_none()
+        {
+            scheduled.push(old.clone());
+        }
+        let scheduled = scheduled.into_iter().max_by_key(|copy| copy.rank(self.now));
+        remembered.copy = match (&scheduled, remembered.copy.take()) {
+            (Some(new), _) if new.place != Location::SamePool => Some(new.clone()),
+            // The old copy has turned out to be on the same pool, or to hold nothing. So no copy was lost.
+            (Some(new), Some(old)) if old.target == new.target && old.place == Location::Unknown => None,
+            (_, Some(old)) if found.refuted.contains(&(old.target.as_str(), old.time)) => None,
+            (_, Some(old)) => Some(DataCopy { is_current: false, ..old }),
+            (_, None) => None,
         };
-        let is_refuted = |old: &DataCopy| found.refuted.contains(&(old.target.as_str(), old.time));
-        let is_same = scheduled.clone().is_some_and(is_same) || remembered.copy.as_ref().is_some_and(is_refuted);
-        remembered.copy = match scheduled.clone().filter(|copy| copy.place != Location::SamePool) {
-            // It has turned out to be on the same pool, or to hold nothing.
-            None if is_same => None,
-            None => remembered.copy.take().map(|copy| DataCopy { is_current: false, ..copy }),
-            copy => copy,
-        };
-        scheduled.into_iter().chain(copies(false)).max_by_key(rank)
+        scheduled.into_iter().chain(by_hand).max_by_key(|copy| copy.rank(self.now))
     }
+}
+
+/// The first reason why it is not known whether the data has a copy.
+fn main_doubt<'a>(found: &Matches<'a>, best: Option<&'a DataCopy>) -> Option<Why<'a>> {
+    let mut doubts = found.doubts.clone();
+    // The same doubt as before a restart, until the target is read.
+    if let Some(copy) = best
+        && copy.is_current
+        && copy.place == Location::Unknown
+    {
+        doubts.push((Reason::Storage, Some(&copy.target)));
+    }
+    doubts.into_iter().min()
+}
+
+/// The first reason why the data has no copy. One that names a target helps the user more.
+fn main_cause<'a>(found: &Matches<'a>) -> Why<'a> {
+    let first = found.causes.iter().max_by_key(|(reason, target)| (Reverse(*reason), target.is_some()));
+    first.copied().unwrap_or((Reason::NotIncluded, None))
 }

@@ -65,36 +65,38 @@ fn repositories(findings: &Findings) -> Vec<Proposal> {
     jobs.into_iter().map(|(address, jobs)| repository(address, &jobs)).collect()
 }
 
+/// A job may write to several repositories, each with its own password.
+fn password_file<'a>(address: &str, jobs: &[&'a Job]) -> Option<&'a str> {
+    let all = jobs.iter().flat_map(|job| &job.work.repositories);
+    all.filter(|repository| repository.address == address).find_map(|repository| repository.password_file.as_deref())
+}
+
 fn repository(address: &str, jobs: &[&Job]) -> Proposal {
     let files = BTreeSet::from_iter(jobs.iter().map(|job| job.file.as_str()));
     let mut about = vec![match files.len() {
         0 => "A restic repository. No job was found on this machine that writes to it.".to_owned(),
         _ => format!("restic, started by {}.", Vec::from_iter(files).join(" and ")),
     }];
-    let password_file = jobs
-        .iter()
-        .flat_map(|job| &job.work.repositories)
-        .find_map(|repository| repository.password_file.as_ref().filter(|_| repository.address == address));
-    let credentials_file =
-        jobs.iter().find_map(|job| job.work.credentials_file.as_ref()).filter(|_| !address.starts_with('/'));
-    if password_file.is_none() && address.starts_with("rest:") {
-        about.push(
-            "Add `password-file: FILE` below `repository`: without the password this server says nothing.".to_owned(),
-        );
-    } else if password_file.is_none() {
-        about.push(
-            "Add `password-file: FILE` below `repository`: without the password the exporter cannot see that a backup is empty."
-                .to_owned(),
-        );
-    }
-    if credentials_file.is_none() && !address.starts_with('/') {
-        about.push("If its server wants credentials, add `credentials-file: FILE` too.".to_owned());
-    }
     let mut keys = vec![("repository", scalar(address))];
-    keys.extend(password_file.map(|file| ("password-file", scalar(file))));
-    keys.extend(credentials_file.map(|file| ("credentials-file", scalar(file))));
-    let group_by = jobs.iter().find_map(|job| job.work.group_by.as_ref()).filter(|_| password_file.is_some());
-    keys.extend(group_by.map(|by| ("group-by", scalar(by))));
+    let password_file = password_file(address, jobs);
+    match password_file {
+Some(file) => keys.push(("password-file", scalar(file))),
+None if address.starts_with("rest:") => about.push("Add `password-file: FILE` below `repository`: without the password this server says nothing.".to_owned()),
+None => about.push("Add `password-file: FILE` below `repository`: without the password the exporter cannot see that a backup is empty.".to_owned()),
+}
+    let is_on_server = !address.starts_with('/');
+    if is_on_server {
+        match jobs.iter().find_map(|job| job.work.credentials_file.as_ref()) {
+            Some(file) => keys.push(("credentials-file", scalar(file))),
+            None => about.push("If its server wants credentials, add `credentials-file: FILE` too.".to_owned()),
+        }
+    }
+    // Hosts, paths and tags are encrypted, so snapshots can only be grouped with the password.
+    if password_file.is_some()
+        && let Some(by) = jobs.iter().find_map(|job| job.work.group_by.as_ref())
+    {
+        keys.push(("group-by", scalar(by)));
+    }
     let times = match jobs {
         [first, others @ ..] if others.iter().all(|job| job.times == first.times) => first.times.clone(),
         _ => Times::Unknown,

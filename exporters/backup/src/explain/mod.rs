@@ -108,11 +108,7 @@ struct Row<'r> {
 /// The whole text.
 pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
     let health = role.results.health(now);
-    let sources: BTreeMap<_, _> = health.iter().map(|row| ((row.source, row.item.as_str()), row)).collect();
-    let source = |target: &Watched| sources.get(&(target.kind, target.name.as_str())).map(|row| (*row).clone());
-    let mut rows: Vec<Row<'_>> = role.targets.iter().map(|target| Row::of(target, source(target), now)).collect();
-    let deadline = |row: &Row<'_>| row.state.watched().map(|(_, record)| record.deadline).min();
-    rows.sort_by_cached_key(|row| (row.condition, deadline(row)));
+    let rows = worst_first(role, &health, now);
     let mut out = left_out(role);
     if rows.is_empty() {
         out.push_str("No backups are watched. To look for some: sudo gjallarhorn-exporter discover backup\n");
@@ -123,28 +119,49 @@ pub(crate) fn text(role: &Backup, now: Timestamp) -> String {
     }
     let (lacking, coverage) = role.coverage.as_ref().map(|coverage| coverage.explain(now)).unwrap_or_default();
     out += &lacking;
-    let forgotten = rows.iter().flat_map(|row| row.state.ended().map(|(name, _, why)| (&row.target.name, name, why)));
-    let forgotten: Vec<_> = forgotten
-        .filter(|(_, _, why)| *why == Ended::Old)
-        .map(|(target, name, _)| format!("{target} ({name})"))
-        .collect();
-    if !forgotten.is_empty() {
-        let _ = writeln!(out, "{:<16}{}", "forgotten", forgotten.join(", "));
-    }
-    let unverified =
-        rows.iter().filter(|row| row.state.items.keys().all(|item| row.state.last_read_back(item).is_none()));
-    let unverified: Vec<&str> = unverified.map(|row| row.target.name.as_str()).collect();
-    if !unverified.is_empty() {
-        let _ = writeln!(out, "{:<16}{}", "never verified", unverified.join(", "));
-    }
+    write_caveats(&rows, &mut out);
     for (name, copies) in role.assets(now) {
         let _ = writeln!(out, "{:<16}{name}: {}", "copies", copies_of(&copies, role.needed));
     }
     for row in health.iter().filter(|row| row.source == pings::SOURCE && !row.error.is_empty()) {
         let _ = writeln!(out, "\nPings are refused: {}", row.error);
     }
-    rows.iter().for_each(|row| row.write(now, &mut out));
+    for row in &rows {
+        row.write(now, &mut out);
+    }
     out + &coverage
+}
+
+/// All targets. Of two in the same condition, the one that is due earlier comes first.
+fn worst_first<'r>(role: &'r Backup, health: &[SourceReport], now: Timestamp) -> Vec<Row<'r>> {
+    let sources: BTreeMap<_, _> = health.iter().map(|row| ((row.source, row.item.as_str()), row)).collect();
+    let mut rows = Vec::new();
+    for target in &role.targets {
+        let source = sources.get(&(target.kind, target.name.as_str())).copied();
+        rows.push(Row::of(target, source.cloned(), now));
+    }
+    rows.sort_by_cached_key(|row| (row.condition, row.state.watched().map(|(_, record)| record.deadline).min()));
+    rows
+}
+
+/// What the condition of a target does not show: items that are no longer watched, and backups that nobody has read back.
+fn write_caveats(rows: &[Row<'_>], out: &mut String) {
+    let (mut forgotten, mut unverified) = (Vec::new(), Vec::new());
+    for Row { target, state, .. } in rows {
+        for (name, _, why) in state.ended() {
+            if why == Ended::Old {
+                forgotten.push(format!("{} ({name})", target.name));
+            }
+        }
+        if state.items.keys().all(|item| state.last_read_back(item).is_none()) {
+            unverified.push(target.name.clone());
+        }
+    }
+    for (heading, names) in [("forgotten", forgotten), ("never verified", unverified)] {
+        if !names.is_empty() {
+            let _ = writeln!(out, "{heading:<16}{}", names.join(", "));
+        }
+    }
 }
 
 /// The lines about the targets and series that are past a limit.

@@ -9,7 +9,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::model::read_back::ReadBack;
 use crate::model::volumes::Volumes;
-use crate::model::{Backup, Comparison, Ended, Gone, Item, Outcome, Reading, Record, Schedule, Status};
+use crate::model::{Backup, Comparison, Ended, Expectation, Gone, Item, Outcome, Reading, Record, Schedule, Status};
 
 mod plan;
 #[cfg(test)]
@@ -215,27 +215,19 @@ impl ItemState {
     /// Judges an item of a reading, and brings its record up to date.
     fn read(mut item: Item, record: &mut Record, reading: &Reading, plan: &Plan, now: Timestamp) -> ItemState {
         let has_backups = !item.backups.is_empty();
-        // A backup that is dated ahead would hide that later ones are missing. If it was good before, the clock here is behind.
-        let newest = record.last_good().map(|last| last.finished).max(now.checked_add(FAST_CLOCK).ok());
-        let in_future = item.backups.extract_if(.., |backup| Some(backup.finished) > newest);
-        let in_future = in_future.map(|backup| backup.finished).max();
+        let in_future = take_future_backups(&mut item, record, now);
         let is_listed = item.backups.iter().any(|backup| Some(backup.finished.as_second()) == record.last_success);
         let expected = plan.expectation(&item, record.since());
         let comparison = Comparison { remembered: record.baseline, since: plan.usual_since };
         let (mut status, good) = Status::compared(&item, &expected, &comparison);
-        let since = plan.usual_since.map(Timestamp::as_second);
-        record.parts.all.retain(|_, part| Some(part.last) >= since);
-        let first =
-            good.partition_point(|backup| Some(backup.finished) < plan.usual_since).min(good.len().saturating_sub(1));
-        record.parts.update(good.into_iter().skip(first));
-        let is_newer = |old: &Backup| status.last_good.as_ref().is_none_or(|good| good.finished < old.finished);
+        learn_parts(record, good, plan);
         // Some sources name only the newest backup, or drop old runs. A good one that was seen earlier still counts.
         let counts = item.is_runs || (item.is_excerpt && has_backups && status.last_good.is_none());
-        if let Some(old) = record.last_good().filter(|old| counts && !is_listed && is_newer(old)) {
-            let Status { last_good, last, deadline, .. } =
-                Status::of(&Item { backups: vec![old], ..Item::default() }, &expected);
-            let last = status.last.take().into_iter().chain(last).max_by_key(|last| last.finished);
-            status = Status { last_good, last, deadline, ..status };
+        if counts
+            && !is_listed
+            && let Some(old) = record.last_good()
+        {
+            status = with_remembered(status, old, &expected);
         }
         let lost = record.lost;
         record.update(&status, now);
@@ -248,11 +240,9 @@ impl ItemState {
             let newest = record.parts.newest;
             record.parts.all.retain(|name, part| part.last >= newest || !part.is_listed || originals.contains(name));
         }
-        let attempts = status.last.iter().map(|last| last.finished).chain(item.running_since);
-        let is_tried = attempts.max().and_then(|last| last.checked_add(plan.forget_after).ok()) >= Some(now);
         ItemState {
             run_deadline: item.running_since.and_then(|since| plan.run_deadline(since, &status)),
-            is_alive: is_tried || item.schedule.is_some_and(|schedule| schedule != Schedule::Unscheduled),
+            is_alive: is_alive(&item, &status, plan, now),
             status,
             paused: item.paused,
             running_since: item.running_since,
@@ -262,6 +252,45 @@ impl ItemState {
             problem: item.problem,
             in_future,
         }
+    }
+}
+
+/// Removes the backups that are dated ahead, which would hide that later ones are missing. Returns the latest of their times.
+fn take_future_backups(item: &mut Item, record: &Record, now: Timestamp) -> Option<Timestamp> {
+    // If a backup was good before, the clock here is behind.
+    let limit = record.last_good().map(|last| last.finished).max(now.checked_add(FAST_CLOCK).ok());
+    let ahead = item.backups.extract_if(.., |backup| Some(backup.finished) > limit);
+    ahead.map(|backup| backup.finished).max()
+}
+
+/// Notes which parts the good backups since `usual-since` have. The newest backup counts even if it is older.
+fn learn_parts(record: &mut Record, mut good: Vec<&Backup>, plan: &Plan) {
+    if let Some(since) = plan.usual_since {
+        record.parts.all.retain(|_, part| part.last >= since.as_second());
+        let older = good.partition_point(|backup| backup.finished < since);
+        good.drain(..older.min(good.len().saturating_sub(1)));
+    }
+    record.parts.update(good.into_iter());
+}
+
+/// Counts a good backup that the source no longer lists, unless the source has a newer one.
+fn with_remembered(mut status: Status, old: Backup, expected: &Expectation) -> Status {
+    if status.last_good.as_ref().is_some_and(|good| good.finished >= old.finished) {
+        return status;
+    }
+    let Status { last_good, last, deadline, .. } =
+        Status::of(&Item { backups: vec![old], ..Item::default() }, expected);
+    let last = status.last.take().into_iter().chain(last).max_by_key(|last| last.finished);
+    Status { last_good, last, deadline, ..status }
+}
+
+/// Whether the source still schedules an item, or has attempted it within `forget-after`.
+fn is_alive(item: &Item, status: &Status, plan: &Plan, now: Timestamp) -> bool {
+    let last_attempt = status.last.as_ref().map(|last| last.finished).max(item.running_since);
+    match (&item.schedule, last_attempt) {
+        (Some(schedule), _) if *schedule != Schedule::Unscheduled => true,
+        (_, Some(attempt)) => attempt.checked_add(plan.forget_after).is_ok_and(|end| end >= now),
+        (_, None) => false,
     }
 }
 

@@ -1,10 +1,11 @@
 //! Why a member does not answer. Only the exporter on its host can know, from its files.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use gjallarhorn_service::Timestamp;
 
-use super::Readings;
+use super::{Reading, Readings};
 use crate::config::Config;
 use crate::labels::{DownCause, FILES_DAMAGED, PeerFailure};
 use crate::model::NodeKind;
@@ -43,6 +44,12 @@ impl Cause {
     }
 }
 
+/// The value of a reading, unless it is too old to explain anything.
+fn current<T>(reading: Option<&Reading<T>>, now: Timestamp, interval: Duration) -> Option<&T> {
+    let reading = reading?;
+    reading.is_current(now, interval).then_some(&reading.value)
+}
+
 impl Readings {
     /// Whether this node's dqlite answered the last probe; `None` if it was not probed.
     pub(crate) fn own_answer(&self) -> Option<Result<(), PeerFailure>> {
@@ -53,21 +60,26 @@ impl Readings {
 
     /// What keeps this node's dqlite from answering; `None` if it answers, or if nothing is known that would.
     pub(super) fn own_down_cause(&self, now: Timestamp, config: &Config) -> Option<Cause> {
-        let files = self.files.as_ref().filter(|reading| reading.is_current(now, config.files_interval.get()));
-        let (files, own) = (&files?.value, self.own_address()?);
-        let probes = self.probes.as_ref().filter(|reading| reading.is_current(now, config.interval.get()))?;
-        probes.value.iter().find(|result| result.address == own && result.outcome.is_err())?;
-        let store = self.store.as_ref().filter(|reading| reading.is_current(now, config.disk_interval.get()));
-        let store = store.map(|reading| &reading.value);
-        let has_lock = |lock| files.locks.as_ref().is_ok_and(|locks| locks.contains(&lock));
-        let free = store.and_then(|store| store.space.as_ref().ok()).map(|space| space.free_for_root);
-        let certificate = files.certificates.iter().find(|(file, _)| *file == "cluster.crt");
-        let not_after = certificate.and_then(|(_, read)| read.as_ref().ok()).map(|certificate| certificate.not_after);
+        let files = current(self.files.as_ref(), now, config.files_interval.get())?;
+        let probes = current(self.probes.as_ref(), now, config.interval.get())?;
+        let own = self.own_address()?;
+        let is_down = probes.iter().any(|result| result.address == own && result.outcome.is_err());
+        if !is_down {
+            return None;
+        }
+        // The other causes can be named even if the data directory cannot be read.
+        let store = current(self.store.as_ref(), now, config.disk_interval.get());
+        let free = store.and_then(|store| Some(store.space.as_ref().ok()?.free_for_root));
+        let has_lock = |lock| matches!(&files.locks, Ok(locks) if locks.contains(&lock));
+        let has_expired = match files.certificates.iter().find(|(file, _)| *file == "cluster.crt") {
+            Some((_, Ok(certificate))) => certificate.not_after < now.unix.as_secs(),
+            _ => false,
+        };
         let cause = DownCause::ALL.iter().copied().find(|cause| match cause {
             DownCause::AddressChanged => files.address_local == Some(false),
             DownCause::LogGap => store.is_some_and(|store| store.gaps > 0),
             DownCause::DiskFull => !has_space_for_segment(free),
-            DownCause::CertificateExpired => not_after.is_some_and(|end| end < now.unix.as_secs()),
+            DownCause::CertificateExpired => has_expired,
             DownCause::LowMemory => has_lock(Lock::LowMemory) && files.kind == NodeKind::Dqlite,
             DownCause::Stopped => has_lock(Lock::Stopped),
         });

@@ -105,6 +105,9 @@ fn devices(pool: &Pool) -> impl Iterator<Item = (u64, &Vdev)> {
     devices.filter_map(|vdev| Some((vdev.guid?, vdev)))
 }
 
+/// The identity of each device by its guid, with its disk if that is connected.
+type Found<'a> = BTreeMap<u64, (Identity, Option<&'a Drive>)>;
+
 impl Places {
     /// The devices of the pool `name`. Updates what the history knows of their disks.
     pub(crate) fn members(&self, name: &str, pool: &Pool, history: &mut History, bays: &Bays) -> Vec<Member> {
@@ -113,18 +116,15 @@ impl Places {
         let connected = self.host.drives().map(|drive| &drive.identity);
         let names = Names::new(connected, history.disks().chain(found.values().map(|(disk, _)| disk)), bays);
         let repairs = repair::order(pool);
-        // Without sysfs or /dev, as in some containers, every disk would seem to be gone.
-        let sees_disks = self.ends.values().flatten().any(|block| self.host.drive(block).is_some());
-        let members = devices(pool).filter_map(|(guid, vdev)| {
-            let (identity, drive) = found.get(&guid)?;
+        let sees_disks = self.sees_disks();
+        let mut members = Vec::new();
+        for (guid, vdev) in devices(pool) {
+            let Some((identity, drive)) = found.get(&guid) else { continue };
             let repair = (1..).zip(&repairs).find(|(_, repair)| std::ptr::eq(repair.device, vdev));
-            let partition = identity.partition.or_else(|| {
-                let top = pool
-                    .tops()
-                    .iter()
-                    .find(|top| command::hides_partition(vdev) && top.walk().any(|one| one.guid == Some(guid)))?;
-                top.walk().filter(|other| other.is_open()).find_map(|other| found.get(&other.guid?)?.0.partition)
-            });
+            let partition = match identity.partition {
+                None if command::hides_partition(vdev) => partition_of_neighbour(pool, guid, &found),
+                known => known,
+            };
             let disk = Disk {
                 pool: name.to_owned(),
                 vdev: vdev.name.clone(),
@@ -138,17 +138,26 @@ impl Places {
                 identity: Identity { partition, ..identity.clone() },
             };
             let was_seen = history.pool(name).is_some_and(|past| past.disks.contains_key(&guid));
-            Some(Member {
+            let (table, boots) = match drive {
+                Some(drive) => (self.host.table(drive), self.host.boots(drive)),
+                None => (None, false),
+            };
+            members.push(Member {
                 disk,
                 class: vdev.class,
                 presence: if sees_disks { self.presence(guid, *drive, was_seen) } else { Presence::Unknown },
-                table: drive.and_then(|drive| self.host.table(drive)),
-                boots: drive.is_some_and(|drive| self.host.boots(drive)),
+                table,
+                boots,
                 earlier: history.earlier(guid),
                 has_failed: false,
-            })
-        });
-        members.collect()
+            });
+        }
+        members
+    }
+
+    /// Without sysfs or /dev, as in some containers, every disk would seem to be gone.
+    fn sees_disks(&self) -> bool {
+        self.ends.values().flatten().any(|block| self.host.drive(block).is_some())
     }
 
     /// Where the disk of a device is. `drive` is that disk if it was found.
@@ -169,8 +178,8 @@ impl Places {
         }
     }
 
-    /// The identity of each device, with its disk if that is connected. `known` has the identities that were read from the disks.
-    fn remember(&self, pool: &Pool, known: &mut BTreeMap<u64, Identity>) -> BTreeMap<u64, (Identity, Option<&Drive>)> {
+    /// Identifies the devices. `known` has the identities that were read from the disks.
+    fn remember(&self, pool: &Pool, known: &mut BTreeMap<u64, Identity>) -> Found<'_> {
         let mut found = BTreeMap::new();
         for (guid, vdev) in devices(pool) {
             let here = self.locate(guid, known.get(&guid));
@@ -215,6 +224,12 @@ impl Places {
         open.filter(|(_, drive)| !is_other(drive) || !drive.is_probed || labelled().any(|other| other == Some(drive)))
             .or_else(|| partition().zip(only(labelled()).filter(|drive| !is_other(drive))))
     }
+}
+
+/// The partition that an open device of the same vdev uses. The disks of a vdev are usually partitioned alike.
+fn partition_of_neighbour(pool: &Pool, guid: u64, found: &Found<'_>) -> Option<u32> {
+    let top = pool.tops().iter().find(|top| top.walk().any(|one| one.guid == Some(guid)))?;
+    top.walk().filter(|other| other.is_open()).find_map(|other| found.get(&other.guid?)?.0.partition)
 }
 
 /// Whether `drive` has another serial number.

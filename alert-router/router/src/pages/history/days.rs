@@ -103,37 +103,46 @@ impl Month {
             let seen = self.seen(series);
             // Of two exporters on a host, one may have been replaced by the other.
             let days = bars.entry(without_port(host).to_owned()).or_insert_with(|| seen.clone());
-            days.iter_mut().zip(seen).for_each(|(day, seen)| *day = seen.max(*day));
-        }
-        let recent = || {
-            troubles.iter().filter(|trouble| self.starts.first().is_some_and(|start| trouble.until_ms / 1000 >= *start))
-        };
-        if bars.is_empty() {
-            let hosts = recent().map(|trouble| &trouble.place).filter(|place| is_host(place)).take(MAX_HOSTS);
-            bars.extend(hosts.map(|host| (host.clone(), vec![Day::NoData; self.starts.len()])));
-        }
-        let mut paint = |host: &str, severity: Severity, from: i64, until: i64| {
-            let colour = if severity == Severity::Critical { Day::Critical } else { Day::Warning };
-            let days = bars.get_mut(host).filter(|_| severity > Severity::Info).into_iter().flatten().enumerate();
-            let touched = days.filter(|(at, _)| self.day(from) <= Some(*at) && Some(*at) <= self.day(until));
-            touched.for_each(|(_, day)| *day = colour.max(*day));
-        };
-        for Range { metric, values } in &hours.fired {
-            for host in ["instance", "node"].iter().filter_map(|label| metric.get(*label)) {
-                values
-                    .iter()
-                    .for_each(|(time, _)| paint(without_port(host), Severity::of(metric), *time as i64, *time as i64));
+            for (day, seen) in days.iter_mut().zip(seen) {
+                *day = seen.max(*day);
             }
         }
-        for trouble in recent() {
-            paint(
-                &trouble.place,
-                trouble.severity.unwrap_or(Severity::Warning),
-                trouble.from_ms / 1000,
-                trouble.until_ms / 1000,
-            );
+        let recent = troubles.iter().filter(|trouble| self.day(trouble.until_ms / 1000).is_some());
+        if bars.is_empty() {
+            for trouble in recent.clone().filter(|trouble| is_host(&trouble.place)).take(MAX_HOSTS) {
+                bars.insert(trouble.place.clone(), vec![Day::NoData; self.starts.len()]);
+            }
+        }
+        for Range { metric, values } in &hours.fired {
+            for host in ["instance", "node"].iter().filter_map(|label| metric.get(*label)) {
+                let Some(days) = bars.get_mut(without_port(host)) else { continue };
+                for (time, _) in values {
+                    self.paint(days, Severity::of(metric), *time as i64, *time as i64);
+                }
+            }
+        }
+        // The ledger also has the alerts that Prometheus never had, or has forgotten.
+        for trouble in recent {
+            let Some(days) = bars.get_mut(&trouble.place) else { continue };
+            let severity = trouble.severity.unwrap_or(Severity::Warning);
+            self.paint(days, severity, trouble.from_ms / 1000, trouble.until_ms / 1000);
         }
         bars
+    }
+
+    /// Gives the days between two seconds the colour of an alert, unless they have a worse one.
+    fn paint(&self, days: &mut [Day], severity: Severity, from: i64, until: i64) {
+        let colour = match severity {
+            Severity::Critical => Day::Critical,
+            Severity::Warning => Day::Warning,
+            Severity::Info => return,
+        };
+        let touched = self.day(from)..=self.day(until);
+        for (at, day) in days.iter_mut().enumerate() {
+            if touched.contains(&Some(at)) {
+                *day = colour.max(*day);
+            }
+        }
     }
 
     /// The days of one exporter, without its alerts.

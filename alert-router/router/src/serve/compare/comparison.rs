@@ -106,24 +106,23 @@ impl Comparison {
     /// The differences for each sender. Alerts that no sender can claim go to the first.
     pub(super) fn compare_all(&mut self, now: Instant, senders: &[Sender], answer: &Answer) -> Vec<Differences> {
         let listed: Listed<'_> = answer.alerts().map(|alert| (alert.fingerprint.as_str(), alert)).collect();
-        let mut all: Vec<Differences> = senders
-            .iter()
-            .map(|sender| self.senders.entry(sender.name.clone()).or_default().compare(now, sender, &listed, answer))
-            .collect();
-        let known = senders
-            .iter()
-            .flat_map(|sender| sender.alerts.iter().map(|alert| &alert.key.fingerprint).chain(&sender.ended));
-        let known: BTreeSet<&String> = known.collect();
+        let (mut all, mut known) = (Vec::new(), BTreeSet::new());
+        for sender in senders {
+            all.push(self.senders.entry(sender.name.clone()).or_default().compare(now, sender, &listed, answer));
+            known.extend(sender.alerts.iter().map(|alert| &alert.key.fingerprint));
+            known.extend(&sender.ended);
+        }
+        // Only now is it known which senders are this Alertmanager.
         let owners = self.owners(senders, answer);
         for ((index, sender), differences) in senders.iter().enumerate().zip(&mut all) {
             let own: Vec<&Group> = owners.iter().filter(|(owner, _)| *owner == index).map(|(_, group)| group).collect();
-            let is_unsent = |alert: &&Alert| alert.is_sent() && !known.contains(&alert.fingerprint);
-            let unsent = own.iter().flat_map(|group| &group.alerts).filter(is_unsent);
-            let since = &mut self.senders.entry(sender.name.clone()).or_default().unsent;
-            let unsent = lasting(since, unsent.map(|alert| alert.fingerprint.clone()), now, UNSENT_AFTER);
-            let wanted: BTreeSet<String> = unsent.into_iter().chain(with_other_annotations(sender, &listed)).collect();
-            let is_wanted = |group: &&&Group| group.alerts.iter().any(|alert| wanted.contains(&alert.fingerprint));
-            differences.unsent = own.iter().filter(is_wanted).map(|group| group.webhook()).collect();
+            let mut wanted = self.senders.entry(sender.name.clone()).or_default().never_sent(now, &own, &known);
+            wanted.extend(with_other_annotations(sender, &listed));
+            for group in own {
+                if group.alerts.iter().any(|alert| wanted.contains(&alert.fingerprint)) {
+                    differences.unsent.push(group.webhook());
+                }
+            }
         }
         all
     }
@@ -160,39 +159,62 @@ impl Comparison {
 impl Lasting {
     /// Everything but the alerts that were never sent.
     fn compare(&mut self, now: Instant, sender: &Sender, listed: &Listed<'_>, answer: &Answer) -> Differences {
-        let found = |alert: &ReportedAlert| listed.get(alert.key.fingerprint.as_str());
-        // Another Alertmanager may have an alert with the same labels, but not with the same start.
-        let is_listed = |alert: &ReportedAlert| {
-            alert.was_listed || found(alert).is_some_and(|found| found.start() == Some(alert.starts_at))
-        };
-        let origins: BTreeSet<&str> =
-            sender.alerts.iter().filter(|alert| is_listed(alert)).map(|alert| alert.origin.as_str()).collect();
-        self.is_alertmanager |= !origins.is_empty();
-        let own: Vec<&ReportedAlert> =
-            sender.alerts.iter().filter(|alert| origins.contains(alert.origin.as_str())).collect();
-        let keys = |is_wanted: &dyn Fn(&ReportedAlert) -> bool| -> Vec<AlertKey> {
-            own.iter().filter(|alert| is_wanted(alert)).map(|alert| alert.key.clone()).collect()
-        };
-
+        let own = of_this_alertmanager(sender, listed);
+        self.is_alertmanager |= !own.is_empty();
         let watchdogs: Vec<&Alert> = listed.values().copied().filter(|alert| alert.is_watchdog()).collect();
-        let is_missing = |alert: &ReportedAlert| !watchdogs.is_empty() && !alert.is_lost && found(alert).is_none();
-        let started = watchdogs.iter().filter_map(|watchdog| watchdog.start()).max();
-        let may_be_pending = |alert: &ReportedAlert| !alert.has_evidence && started > Some(alert.starts_at);
-        let mut gone =
-            lasting(&mut self.gone, keys(&|alert| is_missing(alert) && !may_be_pending(alert)), now, GONE_AFTER);
-        let after_restart = keys(&|alert| is_missing(alert) && may_be_pending(alert));
-        gone.extend(lasting(&mut self.gone_after_restart, after_restart, now, GONE_AFTER_RESTART));
+        let prometheus_started = watchdogs.iter().filter_map(|watchdog| watchdog.start()).max();
 
-        let mut new = keys(&|alert| !alert.was_listed && !alert.is_lost && found(alert).is_some());
-        new.extend(lasting(&mut self.back, keys(&|alert| alert.is_lost && found(alert).is_some()), now, GONE_AFTER));
-        let needs_evidence = sender.lacks_watchdog && own.iter().any(|alert| alert.has_evidence);
-        let watchdogs = watchdogs.iter().filter(|_| needs_evidence).map(|watchdog| watchdog.firing()).collect();
-
-        let own_keys: BTreeSet<&AlertKey> = own.iter().map(|alert| &alert.key).collect();
-        let groups = sender.groups.iter().filter(|group| group.alerts.iter().any(|key| own_keys.contains(key)));
-        let suppressed = suppressed(&groups.cloned().collect::<Vec<_>>(), answer);
-        Differences { gone, suppressed, unsent: Vec::new(), listed: new, watchdogs }
+        let mut differences = Differences::default();
+        let (mut back, mut missing, mut maybe_pending) = (Vec::new(), Vec::new(), Vec::new());
+        for alert in &own {
+            let key = alert.key.clone();
+            match listed.get(key.fingerprint.as_str()) {
+                Some(_) if alert.is_lost => back.push(key),
+                Some(_) if !alert.was_listed => differences.listed.push(key),
+                Some(_) => {}
+                // Without a Watchdog, Alertmanager may get no alerts at all.
+                None if alert.is_lost || watchdogs.is_empty() => {}
+                // Only our own rules remember a fault over a restart of Prometheus.
+                None if !alert.has_evidence && prometheus_started > Some(alert.starts_at) => maybe_pending.push(key),
+                None => missing.push(key),
+            }
+        }
+        differences.gone = lasting(&mut self.gone, missing, now, GONE_AFTER);
+        differences.gone.extend(lasting(&mut self.gone_after_restart, maybe_pending, now, GONE_AFTER_RESTART));
+        differences.listed.extend(lasting(&mut self.back, back, now, GONE_AFTER));
+        differences.suppressed = suppressed(&groups_with(sender, &own), answer);
+        if sender.lacks_watchdog && own.iter().any(|alert| alert.has_evidence) {
+            differences.watchdogs = watchdogs.into_iter().map(Alert::firing).collect();
+        }
+        differences
     }
+
+    /// The fingerprints of the alerts that Alertmanager should have sent by now, and that are not `known` here.
+    fn never_sent(&mut self, now: Instant, groups: &[&Group], known: &BTreeSet<&String>) -> BTreeSet<String> {
+        let alerts = groups.iter().flat_map(|group| &group.alerts);
+        let unknown = alerts.filter(|alert| alert.is_sent() && !known.contains(&alert.fingerprint));
+        let fingerprints = unknown.map(|alert| alert.fingerprint.clone());
+        lasting(&mut self.unsent, fingerprints, now, UNSENT_AFTER).into_iter().collect()
+    }
+}
+
+/// The alerts of a sender that have the same origin as one that the API has listed.
+fn of_this_alertmanager<'a>(sender: &'a Sender, listed: &Listed<'_>) -> Vec<&'a ReportedAlert> {
+    let mut origins = BTreeSet::new();
+    for alert in &sender.alerts {
+        // Another Alertmanager may have an alert with the same labels, but not with the same start.
+        let listed_start = listed.get(alert.key.fingerprint.as_str()).and_then(|found| found.start());
+        if alert.was_listed || listed_start == Some(alert.starts_at) {
+            origins.insert(&alert.origin);
+        }
+    }
+    sender.alerts.iter().filter(|alert| origins.contains(&alert.origin)).collect()
+}
+
+/// The groups of a sender that have one of these alerts.
+fn groups_with(sender: &Sender, alerts: &[&ReportedAlert]) -> Vec<ReportedGroup> {
+    let keys: BTreeSet<&AlertKey> = alerts.iter().map(|alert| &alert.key).collect();
+    sender.groups.iter().filter(|group| group.alerts.iter().any(|key| keys.contains(key))).cloned().collect()
 }
 
 /// The fingerprints of alerts whose annotations have changed in a way that matters, which Alertmanager does not send. Other `nodes` may

@@ -24,37 +24,52 @@ pub(super) async fn report(controls: &Controls, ledger: &LedgerReader) -> Report
         Some(prometheus) => Numbers::ask(prometheus.api()).await,
         None => Ok(Numbers::default()),
     };
-    let numbers = numbers.unwrap_or_else(|why| {
-        if gaps.is_empty() {
-            gaps.push(format!("Prometheus has not answered a query ({why})."));
+    let numbers = match numbers {
+        Ok(numbers) => numbers,
+        Err(why) => {
+            // A gap that is listed already is the likely cause.
+            if gaps.is_empty() {
+                gaps.push(format!("Prometheus has not answered a query ({why})."));
+            }
+            Numbers::default()
         }
-        Numbers::default()
-    });
+    };
     let rang = ledger.if_quick(move |directory| episodes::rang(directory, now.0 - WEEK_MS)).await;
     let open = problems(shared.engine().firing_groups());
     let unsent = unsent(shared, &numbers.firing);
 
-    let seen = open.iter().filter(|problem| !problem.is_unknown()).map(|problem| problem.cause.severity);
-    let worst = seen.chain(unsent.iter().map(|_| Severity::Warning)).max();
+    let worst = worst_seen(&open, &unsent);
     let sees_all = gaps.is_empty() && numbers.is_complete() && rang.is_some() && !open.iter().any(Problem::is_unknown);
     let line = line(open.len() + unsent.len(), rang.as_ref().map(Vec::len), sees_all);
     let [from, to] = [now.0 - WEEK_MS, now.0].map(|at| formatted(at, "%-d %b"));
     let mut report = Report::new(&line, worst, sees_all, &format!("{from} to {to}"));
 
-    let (muted, loud): (Vec<_>, Vec<_>) = open.iter().partition(|problem| is_muted_or_unknown(problem, now));
-    let describe = |Problem { cause, .. }: &Problem| {
-        format!("{} ({})", without_advice(cause.clone()).line, facts_about(cause, &now))
-    };
-    let maintenance = |(host, until)| format!("{host}: maintenance until {}", day_and_time(&until, &now));
-    gaps.extend(muted.into_iter().map(describe).chain(unsent));
-    gaps.extend(shared.engine().maintenance(now).map(maintenance));
-    report.add("Open", &loud.into_iter().map(describe).collect::<Vec<_>>());
+    let mut loud = Vec::new();
+    for problem in &open {
+        let text = format!("{} ({})", without_advice(problem.cause.clone()).line, facts_about(&problem.cause, &now));
+        if is_muted_or_unknown(problem, now) {
+            gaps.push(text);
+        } else {
+            loud.push(text);
+        }
+    }
+    gaps.extend(unsent);
+    for (host, until) in shared.engine().maintenance(now) {
+        gaps.push(format!("{host}: maintenance until {}", day_and_time(&until, &now)));
+    }
+    report.add("Open", &loud);
     report.add("Muted or unknown", &gaps);
     report.add("What rang", &rang.map_or_else(|| vec![NO_DATA.to_owned()], counted));
     for (heading, lines) in [("Pools", numbers.pools), ("Backups", numbers.backups), ("Hottest Pi", numbers.hottest)] {
         report.add(heading, &if lines.is_empty() { vec![NO_DATA.to_owned()] } else { lines });
     }
     report
+}
+
+/// The highest severity among the problems that have data. An alert that fires and never came here counts as a warning.
+fn worst_seen(open: &[Problem], unsent: &[String]) -> Option<Severity> {
+    let worst = open.iter().filter(|problem| !problem.is_unknown()).map(|problem| problem.cause.severity).max();
+    if unsent.is_empty() { worst } else { worst.max(Some(Severity::Warning)) }
 }
 
 /// `Weekly report: 2 open, 5 rang, some data is missing`.

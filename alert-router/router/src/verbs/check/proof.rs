@@ -135,27 +135,43 @@ fn route_of<'a>(alertmanager: &'a Alertmanager, alert: &Alert, receivers: &BTree
     alertmanager.route.fate(known, receivers).arrivals.into_iter().min_by_key(|route| route.period())
 }
 
+/// The receivers that lead to this router.
 fn own<'a>(sight: Sight<'a>, arrivals: &[Arrival<'a>]) -> Own<'a> {
     let alertmanager = sight.alertmanager;
-    let config_age = alertmanager.figures.map_or(0, |figures| figures.config_age);
-    let mut proven: BTreeSet<&str> = arrivals.iter().map(|arrival| arrival.receiver).collect();
-    let others = arrivals.iter().flat_map(|arrival| &arrival.sender.receivers);
-    proven.extend(others.filter(|one| one.webhook_age_seconds + 2 < config_age).map(|one| one.name.as_str()));
-    let senders = sight.report.iter().flat_map(|report| &report.senders);
-    let seen: BTreeSet<&str> = senders.flat_map(|sender| &sender.receivers).map(|one| one.name.as_str()).collect();
-    let webhooks = alertmanager.webhooks(&alertmanager.receivers.iter().map(|one| one.name.as_str()).collect());
-    let is_likely = |name: &str, url: Option<&str>| {
-        seen.contains(name)
-            || name.contains("gjallarhorn")
-            || url.is_some_and(|url| is_endpoint(url) || missing::has_own_port(sight.config, &address(url)))
-    };
-    let mut likely = proven.clone();
-    likely.extend(webhooks.iter().filter(|(name, webhook)| is_likely(name, webhook.url())).map(|(name, _)| *name));
-    if likely.is_empty() {
-        // Behind a hidden URL may be this router, whatever the receiver is called.
-        likely.extend(webhooks.iter().filter(|(_, webhook)| webhook.url().is_none()).map(|(name, _)| *name));
+    let proven = proven_receivers(alertmanager, arrivals);
+    let (mut likely, mut hidden) = (proven.clone(), BTreeSet::new());
+    let all = alertmanager.receivers.iter().map(|one| one.name.as_str()).collect();
+    for (name, webhook) in alertmanager.webhooks(&all) {
+        match webhook.url() {
+            _ if name.contains("gjallarhorn") || has_ever_sent(sight, name) => likely.insert(name),
+            Some(url) if is_endpoint(url) || missing::has_own_port(sight.config, &address(url)) => likely.insert(name),
+            Some(_) => continue,
+            None => hidden.insert(name),
+        };
     }
-    Own { proven, likely }
+    // Behind a hidden URL may be this router, whatever the receiver is called.
+    Own { proven, likely: if likely.is_empty() { hidden } else { likely } }
+}
+
+/// The receivers of the Watchdogs, and the others through which the same senders have sent since the last reload.
+fn proven_receivers<'a>(alertmanager: &Alertmanager, arrivals: &[Arrival<'a>]) -> BTreeSet<&'a str> {
+    let config_age = alertmanager.figures.map_or(0, |figures| figures.config_age);
+    let mut proven = BTreeSet::new();
+    for arrival in arrivals {
+        proven.insert(arrival.receiver);
+        for other in &arrival.sender.receivers {
+            // Both ages are whole seconds.
+            if other.webhook_age_seconds + 2 < config_age {
+                proven.insert(other.name.as_str());
+            }
+        }
+    }
+    proven
+}
+
+fn has_ever_sent(sight: Sight<'_>, receiver: &str) -> bool {
+    let Some(report) = sight.report else { return false };
+    report.senders.iter().flat_map(|sender| &sender.receivers).any(|one| one.name == receiver)
 }
 
 fn no_watchdog(alertmanager: &Alertmanager) -> Finding {

@@ -11,30 +11,53 @@ const THEN_SETUP: &str = "\nThen run `sudo gjallarhorn-router setup`, which open
 /// Nothing about servers that are on another machine, or no services of systemd.
 pub(super) fn look(config: &Config) -> Vec<Finding> {
     let has_partner = config.partner.as_ref().is_some_and(|partner| partner.role != PartnerRole::Witness);
-    let prometheus = config.prometheus.iter().find(|url| is_here(url)).and_then(|_| Unit::find(PROMETHEUS_UNITS));
+    let prometheus =
+        if config.prometheus.as_deref().is_some_and(is_here) { Unit::find(PROMETHEUS_UNITS) } else { None };
     let alertmanager =
-        config.alertmanagers.iter().find(|url| is_here(url)).and_then(|_| Unit::find(ALERTMANAGER_UNITS));
-    let router = prometheus.or(alertmanager).and_then(|_| Unit::find(&["gjallarhorn-router.service"]));
-    let mut findings: Vec<Finding> =
-        [router, prometheus, alertmanager].into_iter().flatten().filter_map(disabled).collect();
+        if config.alertmanagers.iter().any(|url| is_here(url)) { Unit::find(ALERTMANAGER_UNITS) } else { None };
+    if prometheus.is_none() && alertmanager.is_none() {
+        return Vec::new();
+    }
+    let units = [Unit::find(&["gjallarhorn-router.service"]), prometheus, alertmanager];
+    let mut findings: Vec<Finding> = units.into_iter().flatten().filter_map(disabled).collect();
     if let Some(unit) = prometheus {
-        findings.extend(stopped(unit));
-        findings.extend(gives_up(unit, "if it fails, such as before its disk is mounted"));
-        // The partner scrapes it.
-        findings.extend(readable(unit, 9090).filter(|_| !has_partner));
-        findings.extend(Unit::find(NODE_EXPORTER_UNITS).and_then(|unit| readable(unit, 9100)));
+        findings.extend(of_prometheus(unit, has_partner));
     }
     if let Some(unit) = alertmanager {
-        let command = unit.command_line();
-        findings.extend(stopped(unit));
-        if cluster_address(&command).is_some() {
-            findings.extend(gives_up(unit, "if this machine gets its address late, as with DHCP"));
-        }
-        if unit.pid.is_some() {
-            let then = if has_partner { THEN_SETUP } else { "" };
-            findings.extend(open_api(&command).map(|(what, flag)| with_flag(unit, what, &format!("{flag}{then}"))));
-            findings.extend(open_cluster(&command).map(|(what, flag)| with_flag(unit, what, &flag)));
-        }
+        findings.extend(of_alertmanager(unit, has_partner));
+    }
+    findings
+}
+
+fn of_prometheus(unit: Unit, has_partner: bool) -> Vec<Finding> {
+    let mut findings = Vec::from_iter(stopped(unit));
+    findings.extend(gives_up(unit, "if it fails, such as before its disk is mounted"));
+    // A partner scrapes it, so its port has to be open then.
+    if !has_partner {
+        findings.extend(readable(unit, 9090));
+    }
+    if let Some(node_exporter) = Unit::find(NODE_EXPORTER_UNITS) {
+        findings.extend(readable(node_exporter, 9100));
+    }
+    findings
+}
+
+fn of_alertmanager(unit: Unit, has_partner: bool) -> Vec<Finding> {
+    let command = unit.command_line();
+    let mut findings = Vec::from_iter(stopped(unit));
+    if cluster_address(&command).is_some() {
+        findings.extend(gives_up(unit, "if this machine gets its address late, as with DHCP"));
+    }
+    // A service that does not run has no open port.
+    if unit.pid.is_none() {
+        return findings;
+    }
+    if let Some((what, flag)) = open_api(&command) {
+        let change = if has_partner { flag + THEN_SETUP } else { flag };
+        findings.push(with_flag(unit, what, &change));
+    }
+    if let Some((what, flag)) = open_cluster(&command) {
+        findings.push(with_flag(unit, what, &flag));
     }
     findings
 }

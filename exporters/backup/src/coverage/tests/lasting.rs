@@ -31,8 +31,8 @@ fn data_that_drops_out_stays_dropped_after_its_backups_have_expired() {
         house.read("t", [first]);
         let row = house.row("home/db", NOW + 24 * HOUR);
         assert_eq!(
-            (row.state, row.target.as_str(), row.copy.map(|copy| copy.time)),
-            (State::Dropped, "t", Some(NIGHT))
+            (row.state, row.target.as_deref(), row.copy.map(|copy| copy.time)),
+            (State::Dropped, Some("t"), Some(NIGHT))
         );
         house.restart(VELERO);
         assert_eq!(house.verdict("home/db").0, State::Dropped);

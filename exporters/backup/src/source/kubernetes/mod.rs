@@ -85,8 +85,7 @@ impl Api {
         selection: Selection<'_>,
     ) -> Result<Vec<T>, Failure> {
         for _ in 0..=RESTARTS {
-            // On the heap, here and below: the stack of a poll's thread is small.
-            if let Some(objects) = Box::pin(self.pages(resource, selection)).await? {
+            if let Some(objects) = self.pages(resource, selection).await? {
                 return Ok(objects);
             }
         }
@@ -125,7 +124,7 @@ impl Api {
             None => Ok(request),
         });
         let request = request.map_err(|error| resource.failed(FailureKind::Malformed, error))?;
-        Box::pin(self.client.send(request)).await.map_err(|error| resource.failed(kind(error.kind), error))
+        self.client.send(request).await.map_err(|error| resource.failed(kind(error.kind), error))
     }
 }
 

@@ -22,12 +22,21 @@ pub(super) enum Holds {
 
 /// The groups whose paths are in a newer one, with that one and whether it holds their data. `groups` has only good snapshots.
 pub(super) fn find<'a>(groups: &'a Groups, proofs: &Proofs) -> BTreeMap<&'a Group, (Holds, &'a Group)> {
-    let last = |series: &[&Stored]| series.last().map(|last| last.started);
-    let best = |group: &Group, old: &[&Stored]| {
-        let newer = groups.iter().filter(|(other, new)| last(old) < last(new) && other.covers(group));
-        newer.map(|(other, new)| (holds(old, group.paths(), new, proofs), other)).max()
-    };
-    groups.iter().filter_map(|(group, old)| Some((group, best(group, old)?))).collect()
+    let last_start = |series: &[&Stored]| series.last().map(|last| last.started);
+    let mut replaced = BTreeMap::new();
+    for (group, old) in groups {
+        let mut successors = Vec::new();
+        for (other, new) in groups {
+            if last_start(old) < last_start(new) && other.covers(group) {
+                successors.push((holds(old, group.paths(), new, proofs), other));
+            }
+        }
+        // One newer job that holds the data is enough, so the most certain answer counts.
+        if let Some(best) = successors.into_iter().max() {
+            replaced.insert(group, best);
+        }
+    }
+    replaced
 }
 
 /// Whether `new` holds the `paths` of `old`. Both are good snapshots, oldest first.

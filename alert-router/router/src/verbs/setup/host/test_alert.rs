@@ -134,30 +134,15 @@ groups:
             .with_context(|| format!("Prometheus does not fire it. {}", prometheus.log()))?;
         print("  1/5 Prometheus fires it\n");
 
-        let path = format!("/api/v2/alerts?filter=alertname%3D%22{NAME}%22");
-        let alert =
-            until(STEP, || alertmanager.json::<Vec<Value>>(&path).ok()?.into_iter().find(|alert| self.is_ours(alert)));
-        let alert = alert.with_context(|| {
-            format!(
-                "it does not get to Alertmanager. See `alerting` in {}. {}",
-                prometheus.file.display(),
-                prometheus.log()
-            )
-        })?;
-        let receivers: Vec<&str> =
-            alert["receivers"].as_array().into_iter().flatten().filter_map(|one| one["name"].as_str()).collect();
-        let receivers = receivers.join(", ");
-        if alert["status"]["state"] == "suppressed" {
-            bail!("Alertmanager has it, but a silence or an inhibit rule holds it back. See: amtool silence query");
-        }
+        let receivers = self.wait_for_alertmanager()?;
         print(&format!("  2/5 Alertmanager has it, for the receiver {receivers}\n"));
 
-        until(STEP, || self.episode()).with_context(|| {
-            format!(
+        if until(STEP, || self.episode()).is_none() {
+            bail!(
                 "the receiver `{receivers}` does not send it to the router. See its URL and token. {}",
                 alertmanager.log()
-            )
-        })?;
+            );
+        }
         print("  3/5 the router has it\n");
 
         if let Some(primary) = Other::of(self.config).filter(|other| other.is_primary) {
@@ -167,6 +152,33 @@ groups:
             ));
             return Ok(0);
         }
+        self.wait_for_delivery()
+    }
+
+    /// Returns the receivers that Alertmanager has chosen for the alert.
+    fn wait_for_alertmanager(&self) -> Result<String> {
+        let Test { prometheus, alertmanager, .. } = self;
+        let path = format!("/api/v2/alerts?filter=alertname%3D%22{NAME}%22");
+        let alert =
+            until(STEP, || alertmanager.json::<Vec<Value>>(&path).ok()?.into_iter().find(|alert| self.is_ours(alert)));
+        let Some(alert) = alert else {
+            bail!(
+                "it does not get to Alertmanager. See `alerting` in {}. {}",
+                prometheus.file.display(),
+                prometheus.log()
+            );
+        };
+        let receivers: Vec<&str> =
+            alert["receivers"].as_array().into_iter().flatten().filter_map(|one| one["name"].as_str()).collect();
+        let receivers = receivers.join(", ");
+        if alert["status"]["state"] == "suppressed" {
+            bail!("Alertmanager has it, but a silence or an inhibit rule holds it back. See: amtool silence query");
+        }
+        Ok(receivers)
+    }
+
+    /// Returns how many messages were sent. It waits for every target, because the last one may still refuse its message.
+    fn wait_for_delivery(&self) -> Result<usize> {
         let explain = format!("See: sudo gjallarhorn-router explain {NAME}");
         let is_answered = |one: &Episode| {
             !one.messages.is_empty() && !one.messages.iter().any(|one| one.text.contains(", no answer yet"))
