@@ -80,10 +80,16 @@ fn repository(address: &str, jobs: &[&Job]) -> Proposal {
     let mut keys = vec![("repository", scalar(address))];
     let password_file = password_file(address, jobs);
     match password_file {
-Some(file) => keys.push(("password-file", scalar(file))),
-None if address.starts_with("rest:") => about.push("Add `password-file: FILE` below `repository`: without the password this server says nothing.".to_owned()),
-None => about.push("Add `password-file: FILE` below `repository`: without the password the exporter cannot see that a backup is empty.".to_owned()),
-}
+        Some(file) => keys.push(("password-file", scalar(file))),
+        None if address.starts_with("rest:") => about.push(
+            "Add `password-file: FILE` below `repository`: without the password this server says nothing.".to_owned(),
+        ),
+        None => about.push(
+            "Add `password-file: FILE` below `repository`: without the password the exporter cannot see that \
+             a backup is empty."
+                .to_owned(),
+        ),
+    }
     let is_on_server = !address.starts_with('/');
     if is_on_server {
         match jobs.iter().find_map(|job| job.work.credentials_file.as_ref()) {
