@@ -9,6 +9,8 @@
 targets=("$@")
 [ $# -gt 0 ] || targets=(x86_64-unknown-linux-musl aarch64-unknown-linux-musl)
 zig=$GJALLARHORN_CACHE/zig-0.15.2
+# The programs have no symbols and end at a panic, so nothing reads their unwind tables. Zig links them at a fixed address in any case.
+export RUSTFLAGS="-Cforce-unwind-tables=no -Crelocation-model=static ${RUSTFLAGS:-}"
 
 # Installs cargo-zigbuild and zig in a Python environment in the cache. The file `whole` marks a complete installation.
 tools() {

@@ -1,8 +1,16 @@
 """Writes the result of a bench into docs/performance.md."""
 
+import datetime
+import subprocess
 from pathlib import Path
 
 PAGE = Path(__file__).resolve().parents[2] / "docs" / "performance.md"
+
+
+def measured() -> str:
+    """The date and the commit, with which each result begins."""
+    commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=PAGE.parent, capture_output=True, text=True).stdout.strip()
+    return f"{datetime.date.today()}, commit {commit or 'unknown'}"
 
 
 def publish(name: str, text: str) -> None:

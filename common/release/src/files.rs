@@ -6,26 +6,11 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_service::bounded;
 use gjallarhorn_service::whole_file::{Access, Draft};
-use include_dir::{Dir, include_dir};
 
-/// The rule files, and the folder that each set has in the Debian package.
-static RULES: [(&str, Dir<'_>); 3] = [
-    ("", include_dir!("$CARGO_MANIFEST_DIR/../../rules/essential")),
-    ("house", include_dir!("$CARGO_MANIFEST_DIR/../../rules/house")),
-    ("optional", include_dir!("$CARGO_MANIFEST_DIR/../../rules/optional")),
-];
-static DASHBOARDS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../dashboards");
+use crate::packed;
 
 /// The links of a column with the names of alerts, as a dashboard is shipped.
 const NO_LINKS: &str = r#""value": []"#;
-
-/// The plain rule files: the set (`essential`, `house` or `optional`), the name without its ending, and the text of each.
-pub fn rule_files() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
-    RULES.iter().flat_map(|(folder, set)| {
-        let name = if folder.is_empty() { "essential" } else { *folder };
-        files(set, "yaml").filter_map(move |(path, text)| Some((name, path.file_stem()?.to_str()?, text)))
-    })
-}
 
 /// Where and how the files are written.
 #[derive(Clone, Debug, clap::Args)]
@@ -48,13 +33,16 @@ impl Destination {
     /// A file cannot be written, or exists with another content.
     pub fn write_rules(&self) -> Result<String> {
         let link = format!("runbook_url: {}/", self.router_url.as_deref().unwrap_or_default());
-        let all = RULES
-            .iter()
-            .flat_map(|(folder, set)| files(set, "yaml").map(move |(name, text)| (Path::new(folder).join(name), text)));
-        let folder = self.write(all.map(|(path, text)| (path, text.replace("runbook_url: /", &link))).collect())?;
+        let mut files = Vec::new();
+        for (set, name, text) in packed::rule_files() {
+            // As in the Debian package, only the other sets have a directory of their own.
+            let path = if set == "essential" { format!("{name}.yaml") } else { format!("{set}/{name}.yaml") };
+            files.push((PathBuf::from(path), text.replace("runbook_url: /", &link)));
+        }
+        let folder = self.write(files)?;
         Ok(format!(
             "Wrote the alert rules. Add {folder}/*.yaml to `rule_files:` in prometheus.yml.\n\
-             The directories `house` (for other exporters) and `optional` have more.\n"
+             The directories `house` (for other exporters) and `optional` have more rules.\n"
         ))
     }
 
@@ -102,12 +90,9 @@ pub fn dashboards(router: Option<&str>) -> Vec<(PathBuf, String)> {
     let url = own.or_else(|| crate::published("rules/runbooks/${__value.raw}.md"));
     let links = url.map(|url| format!(r#""value": [{{"targetBlank": true, "title": "What to do", "url": "{url}"}}]"#));
     let links = links.as_deref().unwrap_or(NO_LINKS);
-    files(&DASHBOARDS, "json").map(|(name, text)| (name.to_owned(), text.replace(NO_LINKS, links))).collect()
-}
-
-fn files(folder: &'static Dir<'_>, ending: &'static str) -> impl Iterator<Item = (&'static Path, &'static str)> {
-    let wanted = folder.files().filter(move |file| file.path().extension().is_some_and(|found| found == ending));
-    wanted.filter_map(|file| Some((file.path(), file.contents_utf8()?)))
+    packed::dashboards()
+        .map(|(name, text)| (PathBuf::from(format!("{name}.json")), text.replace(NO_LINKS, links)))
+        .collect()
 }
 
 /// Allows only characters that mean nothing in YAML, JSON and the templates of Prometheus and Grafana.

@@ -1,8 +1,10 @@
 //! What both programs know about their release: its version, where it is published, and its alert rules and dashboards.
 
 mod files;
+mod packed;
 
-pub use files::{Destination, dashboards, rule_files};
+pub use files::{Destination, dashboards};
+pub use packed::rule_files;
 
 /// The version and the commit: `0.2.0 (79700ba5)`.
 pub const VERSION: &str = env!("GJALLARHORN_VERSION");

@@ -25,8 +25,8 @@ pub trait Exporter {
     const PORT: u16;
     /// Its metrics.
     const TABLE: &'static [&'static Definition];
-    /// The text of the file with its alert rules.
-    const RULES: &'static str;
+    /// The text of the file with its alert rules. A new role needs none: the program finds a role's alerts by its metrics.
+    const RULES: &'static str = "groups: []";
     /// Whether the role runs only because of its section in the configuration. If not, a role that was found once is expected from
     /// then on.
     const IS_CONFIGURED: bool = false;

@@ -33,7 +33,6 @@
 //!     const ABOUT: &str = "The load of the machine.";
 //!     const PORT: u16 = 19150;
 //!     const TABLE: &[&Definition] = TABLE;
-//!     const RULES: &str = "groups: []";
 //!     fn look(_config: &Config, _root: &Path) -> Result<String, Failure> { Ok("a load".into()) }
 //!     fn build(_config: &Config, _root: &Path, _state: &Path, health: &Health) -> Result<Arc<dyn Role>, Failure> {
 //!         Ok(Arc::new(Example { results: Results::new("example", health) }))

@@ -6,19 +6,11 @@ use serde::Deserialize;
 
 use crate::registry::ROLES;
 
-/// The rules about missing exporters, roles and sources, which do not belong to a role.
-const SHARED: &str = include_str!("../../../rules/essential/watching.yaml");
-
-/// Further files of roles that have more than one.
-const FURTHER: &[&str] = &[
-    include_str!("../../../rules/essential/zfs-io.yaml"),
-    include_str!("../../../rules/essential/datasets.yaml"),
-    include_str!("../../../rules/essential/microk8s.yaml"),
-];
-
-/// The rule files that are on by default: those of every role, and the shared one.
+/// The rule files that are on by default. The file with a role's name has its main alerts, so it comes first.
 fn rules() -> impl Iterator<Item = &'static str> {
-    ROLES.iter().map(|kind| kind.rules).chain(FURTHER.iter().copied()).chain([SHARED])
+    let mut files: Vec<_> = gjallarhorn_release::rule_files().filter(|(set, ..)| *set == "essential").collect();
+    files.sort_by_key(|(_, name, _)| ROLES.iter().position(|kind| kind.name == *name).unwrap_or(ROLES.len()));
+    files.into_iter().map(|(.., text)| text)
 }
 
 /// An alert and its severities: some are critical on one host and a warning on another.

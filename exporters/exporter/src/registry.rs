@@ -97,8 +97,6 @@ pub struct Kind {
     pub port: u16,
     /// Its metrics.
     pub table: &'static [&'static Definition],
-    /// The text of the file with its alert rules.
-    pub(crate) rules: &'static str,
     /// Describes what the role finds on the machine below a root folder, or in its configuration; `absent` if nothing. Blocks.
     pub(crate) look: fn(&Settings, &Path) -> Result<String, Failure>,
     /// Creates the role and starts its child processes. Blocks.
@@ -123,7 +121,6 @@ impl Kind {
             is_configured: R::IS_CONFIGURED,
             port: R::PORT,
             table: R::TABLE,
-            rules: R::RULES,
             look: |settings, root| R::look(R::section(settings), root),
             build: |settings, paths, health| R::build(R::section(settings), &paths.root, &paths.state, health),
             same: |one, other| R::section(one) == R::section(other),

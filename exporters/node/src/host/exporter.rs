@@ -42,7 +42,6 @@ impl Exporter for HostExporter {
     const ABOUT: &str = "Space of file systems, memory, load and network traffic.";
     const PORT: u16 = 19141;
     const TABLE: &[&Definition] = TABLE;
-    const RULES: &str = include_str!("../../../../rules/essential/hosts.yaml");
 
     fn look(_config: &HostConfig, root: &Path) -> Result<String, Failure> {
         kernel::load(&Root::new(root)).map(|_| "file systems, memory, load and network".to_owned())

@@ -5,16 +5,14 @@ use std::sync::LazyLock;
 
 use gjallarhorn_engine::Labels;
 use gjallarhorn_service::config::parse;
-use include_dir::{Dir, include_dir};
 use serde::Deserialize;
 
 /// The alert that always fires.
 pub(super) const WATCHDOG: &str = "Watchdog";
 
-static RULES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/../../rules/essential");
-
 /// All of them. An alert with two severities is there twice.
-pub(super) static ALERTS: LazyLock<Vec<Alert>> = LazyLock::new(|| RULES.files().filter_map(alerts).flatten().collect());
+pub(super) static ALERTS: LazyLock<Vec<Alert>> =
+    LazyLock::new(|| files().filter_map(|(name, text)| alerts(name, text)).flatten().collect());
 
 /// One alerting rule.
 #[derive(Clone, Debug)]
@@ -46,9 +44,14 @@ struct Rule {
     annotations: Labels,
 }
 
-fn alerts(file: &include_dir::File<'_>) -> Option<Vec<Alert>> {
-    let path = file.path().display().to_string();
-    let groups = parse::<File>(&path, file.contents_utf8()?).ok()?.groups;
+/// The name and the text of each essential rule file.
+fn files() -> impl Iterator<Item = (&'static str, &'static str)> {
+    gjallarhorn_release::rule_files().filter(|(set, ..)| *set == "essential").map(|(_, name, text)| (name, text))
+}
+
+fn alerts(file: &str, text: &str) -> Option<Vec<Alert>> {
+    let path = format!("{file}.yaml");
+    let groups = parse::<File>(&path, text).ok()?.groups;
     let rules: Vec<Rule> = groups.into_iter().flat_map(|group| group.rules).collect();
     let alert = |rule: &Rule| {
         let name = rule.alert.clone()?;
@@ -65,8 +68,7 @@ fn alerts(file: &include_dir::File<'_>) -> Option<Vec<Alert>> {
 
 /// The labels that these alerts may get from their series: those that their texts use.
 pub(super) fn data_labels() -> BTreeSet<String> {
-    let texts = RULES.files().filter_map(include_dir::File::contents_utf8);
-    let used = texts.flat_map(|text| text.split("$labels.").skip(1));
+    let used = files().flat_map(|(_, text)| text.split("$labels.").skip(1));
     let names =
         used.filter_map(|rest| rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next());
     names.chain(["job", "instance"]).map(str::to_owned).collect()
