@@ -19,7 +19,7 @@ test-system: ## the tests with real Prometheus, OpenZFS, dqlite, an emulated Pi 
 prove: ## the long tests: every pool state on both OpenZFS versions, the newest peers (STEPS=REGEX selects some)
 	@scripts/prove.sh
 
-bench: ## side by side with real peers; results in docs/performance.md
+bench: ## side by side with real peers; results in docs/performance.md (BENCHES='NAME...' selects some)
 	@scripts/bench.sh
 
 lint: ## formatting, clippy, cargo-deny, ruff, mypy, shellcheck, actionlint

@@ -189,7 +189,7 @@ def beside_restic(machine: Machine) -> list[str]:
     return [
         "### Beside restic",
         "",
-        "Only the role backup, with 30 of the small repositories, 10 folders and 10 jobs. Beside it Debian's restic 0.18 lists the "
+        "Only the role backup, with 30 of the small repositories, 10 directories and 10 jobs. Debian's restic 0.18 lists the "
         "snapshots of such a repository with a warm cache, and only its own key. The child process that lists datasets is included.",
         "",
         "| | ours | restic | budget |",
@@ -213,7 +213,7 @@ def many_files(machine: Machine) -> list[str]:
             exporter.wait_until_read(1)
             said = [f"    {line}" for line in exporter.page().decode().splitlines() if line.startswith("backup_source_incomplete{")]
             return [
-                f"### A folder with {FILES:,} files",
+                f"### A directory with {FILES:,} files",
                 "",
                 f"Read once in {exporter.cpu_ms():,.0f} ms of CPU time, the start of the program included, with a peak of "
                 f"{exporter.kib('VmHWM'):,} KiB. It is not read to its end, and says so:",
@@ -230,13 +230,12 @@ def method(program: Path) -> list[str]:
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=TOP, capture_output=True, text=True).stdout.strip()
     unit, chart = limits.of_unit(), limits.of_chart()
     return [
-        f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}. The static "
-        f"program has {program.stat().st_size:,} bytes.",
+        f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}.",
         "",
         f"- The exporter runs in a control group of the kernel, not under systemd or Kubernetes. **unit**: the roles {unit.roles} with "
         f"{unit.mebibytes} MiB and {unit.tasks} tasks. **chart**: the role {chart.roles} with {chart.mebibytes} MiB. Both have "
         f"{limits.OPEN_FILES:,} open files and no swap.",
-        f"- Mixed targets are ten kinds in equal parts: restic with and without a password ({FEW} snapshots), folders ({FEW} dumps), "
+        f"- Mixed targets are ten kinds in equal parts: restic with and without a password ({FEW} snapshots), directories ({FEW} dumps), "
         "markers, jobs, ZFS, S3, kopia, Velero and CronJobs. The last five, the pools and the node are recordings.",
         f"- A large repository has {MANY:,} snapshots, made by `restic rewrite` from one. Each repository has a key that takes 32 MiB.",
         "- Each run starts without a state, reads all targets, is reloaded with a changed configuration and reads all again. Meanwhile "

@@ -140,7 +140,7 @@ def report(options: argparse.Namespace, taken: dict[str, dict], calls: dict[str,
         f"{datetime.date.today()}, commit {commit}, {os.cpu_count()} × {platform.machine()}, Linux {platform.release()}. "
         f"Medians of {options.rounds} interleaved rounds of {options.scrapes} scrapes on one kept connection; the whole process "
         f"over {options.steady} s at one scrape every 15 s. Both read `{options.machine.name}`; Debian's node_exporter with "
-        f"`{' '.join(COLLECTORS)}`. Ours is {options.exporter.stat().st_size:,} bytes, role `pi`, child included.", "",
+        f"`{' '.join(COLLECTORS)}`. Ours runs the role `pi`, and its child process is included.", "",
         "| | ours | node_exporter | ratio | budget |", "|---|---|---|---|---|"]
     for title, key, unit, budget in ROWS:
         ratio = ours[key] / peer[key] if peer[key] else None

@@ -32,9 +32,9 @@ ROUNDS = 3
 
 def main() -> None:
     options = arguments()
-    rig = subprocess.run(["cargo", "build", "--quiet", "--locked", "-p", "gjallarhorn-rig", "--bin", "dqlite-cluster",
+    rig = subprocess.run(["cargo", "build", "--quiet", "--locked", "--workspace",
                           "--message-format", "json"], cwd=TOP, check=True, capture_output=True, text=True).stdout
-    program = next(one["executable"] for one in map(json.loads, rig.splitlines()) if one.get("executable"))
+    program = next(one["executable"] for one in map(json.loads, rig.splitlines()) if (one.get("executable") or "").endswith("/dqlite-cluster"))
     cluster = subprocess.Popen([program, "3"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
     try:
         description = json.loads(cluster.stdout.readline())

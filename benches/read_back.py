@@ -8,7 +8,6 @@
 
 import argparse
 import ctypes
-import datetime
 import http.client
 import json
 import os
@@ -29,7 +28,7 @@ from backup import PEAK_KIB, READ, verdict
 from lib import limits
 from lib.backups import RESTIC, TOP
 from lib.procs import cpu_ns, get, status, wait_until_ready
-from lib.results import publish
+from lib.results import measured, publish
 from side_by_side import free_port
 
 SIZES = (100_000, 1_000_000)
@@ -178,9 +177,9 @@ def main() -> None:
                 shutil.rmtree(ORIGINALS)
     build = "a debug build" if "debug" in arguments.exporter.parts else "a release build"
     lines = [
-        f"{datetime.date.today()}, {os.cpu_count()} × {platform.machine()}, {build}, one run. The role backup runs in a control group with "
+        f"{measured()}, {os.cpu_count()} × {platform.machine()}, {build}, one run. The role backup runs in a control group with "
         f"the limits of the unit. restic 0.18 has stored {CLAIMS} claims in a local repository, with {PER_FOLDER} files of 200 random "
-        "bytes in each folder. `restic ls` has no cache.",
+        "bytes in each directory. `restic ls` has no cache.",
         "",
         f"| files | {' | '.join(f'{files:,}' for files in SIZES)} |",
         "|---|---|---|",

@@ -13,7 +13,7 @@ import tempfile
 import textwrap
 from pathlib import Path
 
-from lib.results import publish
+from lib.results import measured, publish
 
 TOP = Path(__file__).resolve().parent.parent
 RELEASE = "f97d868a"
@@ -34,7 +34,7 @@ def main() -> None:
         runs = [[cpu_seconds(work, files, MINUTES) - cpu_seconds(work, files, 0) for files in rules.values()] for _ in range(RUNS)]
     medians = [1000 * statistics.median(times) / MINUTES for times in zip(*runs, strict=True)]
     rows = [f"| {name} | {time:.0f} ms | {time / medians[0]:.2f} |\n" for name, time in zip(rules, medians, strict=True)]
-    publish("rules", "| rules | CPU of one evaluation | ratio |\n|---|---|---|\n" + "".join(rows))
+    publish("rules", f"{measured()}.\n\n| rules | CPU of one evaluation | ratio |\n|---|---|---|\n" + "".join(rows))
 
 
 def write_chart_rules(work: Path) -> None:

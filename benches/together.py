@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the roles zfs, pi and node in one process with Debian's node_exporter and its collectors for the same data.
+"""Compares the roles zfs, pi, node and host in one process with Debian's node_exporter and its collectors for ZFS and sensors.
 
     benches/together.py [--exporter FILE] [--machine exporters/pi/fixtures/pi5-undervolt.tree] [--rounds 3] [--steady 600]
 
@@ -22,19 +22,22 @@ from lib.tree import create
 from zfs_guest import CLOCKS, TOP, TRACED, arguments, commit, guest, inside, peer, put_programs, rig, table
 
 ROOT = "/bench"
+ROLES = ["zfs", "pi", "node", "host"]
 COLLECTORS = ["zfs", "hwmon", "thermal_zone", "cpufreq"]
 DATASETS, SNAPSHOTS = 500, 5000
-# The files of the running system that are mounted into the tree: OpenZFS, its device, and the clock.
-BOUND = ["proc/spl", "proc/swaps", "proc/uptime", "proc/stat", "sys/module/zfs", "sys/module/spl", "dev/zfs"]
+# The files of the running system that are mounted into the tree: OpenZFS, its device, the clock, and what the role host reads.
+BOUND = ["proc/spl", "proc/swaps", "proc/uptime", "proc/stat", "sys/module/zfs", "sys/module/spl", "dev/zfs",
+         "proc/loadavg", "proc/meminfo", "proc/vmstat", "proc/sys/kernel/hostname", "sys/class/net/eth0"]
 # Title, key, unit, and the limit for the ratio, if there is one.
-ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", 0.15),
-        ("CPU of a scrape, bare text", "all_identity_us", "µs", 0.15),
+ROWS = [("CPU of a scrape, as Prometheus asks (gzip)", "all_gzip_us", "µs", None),
+        ("– for each series", "series_us", "µs", 0.15),
         ("CPU of the whole process at a scrape every 15 s", "steady_ms", "ms", 0.5),
         ("– of it our children", "steady_child_ms", "ms", None),
         ("– in the 120 s after the start, which come before", "start_ms", "ms", None),
         ("system calls of a scrape", "per_scrape", "", None),
         ("forks", "forks", "", None),
         ("idle RSS", "idle_kib", "KiB", 0.35),
+        ("– of it pages of the program file", "file_kib", "KiB", None),
         ("– with many datasets", "many_kib", "KiB", 0.35),
         ("– and with the role quorum", "quorum_kib", "KiB", None),
         ("RSS of its children", "child_kib", "KiB", None),
@@ -50,10 +53,10 @@ def main() -> None:
             inside(machine, "/rig/scenario", pool)
         put_programs(machine, options.exporter)
         put_tree(machine, options.machine)
-        taken = ask(machine, plan(options, ["zfs", "pi", "node"]))
+        taken = ask(machine, plan(options, ROLES))
         fill(machine)
-        many = ask(machine, memory_plan(options, ["zfs", "pi", "node"]))
-        quorum = ask(machine, memory_plan(options, ["zfs", "pi", "node", "quorum"]))
+        many = ask(machine, memory_plan(options, ROLES))
+        quorum = ask(machine, memory_plan(options, [*ROLES, "quorum"]))
         version = inside(machine, "sh", "-c", "cat /sys/module/zfs/version; uname -r").split()
     for name in taken:
         taken[name] |= {"many_kib": many[name]["idle_kib"], "quorum_kib": quorum[name]["idle_kib"]}
@@ -76,6 +79,7 @@ def put_tree(machine: str, manifest: Path) -> None:
         f'if [ -d /{path} ]; then mkdir -p {ROOT}/{path}; else mkdir -p "$(dirname {ROOT}/{path})"; rm -f {ROOT}/{path}; '
         f": > {ROOT}/{path}; fi; mount --bind /{path} {ROOT}/{path}" for path in BOUND)
     inside(machine, "sh", "-ec", f"tar -xmf /tmp/tree.tar -C /; {bound}")
+    inside(machine, "sh", "-ec", f"mkdir -p {ROOT}/proc/1 {ROOT}/proc/self; tee {ROOT}/proc/1/mountinfo {ROOT}/proc/self/mountinfo </proc/1/mountinfo")
 
 
 def fill(machine: str) -> None:
@@ -107,13 +111,14 @@ def report(options: argparse.Namespace, version: list[str], taken: dict[str, dic
     ours, theirs = taken["ours"], taken["node_exporter"]
     for side in (ours, theirs):
         side |= {key: side["calls"][key] for key in ("per_scrape", "forks")}
+        side["series_us"] = round(side["all_gzip_us"] / side["series"], 1)
     lines = [
         f"{datetime.date.today()}, commit {commit()}, {os.cpu_count()} × {platform.machine()}, in a guest with OpenZFS "
         f"{version[0]} and Linux {version[1]}, with `{options.machine.name}`.",
         CLOCKS.get(options.accel, "Times are those of a guest: only the ratios are the result."),
         f"Medians of {options.rounds} interleaved rounds of {options.scrapes} scrapes on one kept connection; the whole "
         f"process over {options.steady} s, children included. Debian's node_exporter with the collectors "
-        f"{', '.join(COLLECTORS)}; ours is {options.exporter.stat().st_size:,} bytes. "
+        f"{', '.join(COLLECTORS)}. "
         f"Many datasets are {DATASETS}, with {SNAPSHOTS:,} snapshots.", "",
         *table(ROWS, ours, theirs)]
     return "\n".join(lines) + "\n"

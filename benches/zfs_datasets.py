@@ -47,9 +47,9 @@ def main() -> None:
         disks = beside(machine, options)
         datasets(machine, "create", 0, FEW)
         inside(machine, "sh", "-ec", f"for n in $(seq {SNAPSHOTS}); do zfs snapshot -r tank@s$n; done")
-        unmounted = three_roles(machine, options)
+        unmounted = idle_memory(machine, options)
         datasets(machine, "mount", 0, FEW)
-        mounted = three_roles(machine, options)
+        mounted = idle_memory(machine, options)
         few, listings = beside(machine, options), [listing(machine)]
         for first in range(FEW, MANY, FEW):
             datasets(machine, "create", first, first + FEW)
@@ -65,7 +65,7 @@ def main() -> None:
         *table(ROWS, *disks),
         f"\n### {FEW} mounted datasets with {FEW * SNAPSHOTS:,} snapshots\n",
         *table(ROWS, *few),
-        "\nIdle RSS of the roles zfs, pi and node, and of node_exporter with zfs, hwmon, thermal_zone and cpufreq:\n",
+        "\nIdle RSS of the roles zfs, pi, node and host, and of node_exporter with zfs, hwmon, thermal_zone and cpufreq:\n",
         *table(MEMORY, *memory),
         "\n### One listing, with series for every dataset\n",
         *growth(*listings),
@@ -122,8 +122,8 @@ def beside(machine: str, options: argparse.Namespace) -> tuple[Figures, Figures]
     return taken["default"], taken["peer"]
 
 
-def three_roles(machine: str, options: argparse.Namespace) -> tuple[float, float]:
-    taken = together.ask(machine, together.memory_plan(options, ["zfs", "pi", "node"]) | {"traced": 1})
+def idle_memory(machine: str, options: argparse.Namespace) -> tuple[float, float]:
+    taken = together.ask(machine, together.memory_plan(options, together.ROLES) | {"traced": 1})
     return taken["ours"]["idle_kib"], taken["node_exporter"]["idle_kib"]
 
 

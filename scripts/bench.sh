@@ -1,11 +1,12 @@
 #!/bin/bash
-# bench.sh: measure the pure crates with criterion, then the released programs in comparison with others. Writes docs/performance.md.
+# bench.sh: measure the static programs beside other programs, and write docs/performance.md. Needs root and a quiet machine.
+# `make bench BENCHES='pi router'` runs only those. `criterion` is the benches of the pure crates, whose results are only printed.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
-scripts/setup.sh build peers restic guest package
-cargo bench --locked --workspace
+scripts/setup.sh build peers restic guest dqlite package
+cargo build --locked --workspace
 scripts/static-build.sh x86_64-unknown-linux-musl
-for bench in benches/*.py; do
+for bench in ${BENCHES:-size together zfs_datasets pi house backup read_back quorum rules router lost_disk criterion}; do
   say "== $bench"
-  python3 "$bench"
+  if [ "$bench" = criterion ]; then cargo bench --locked --workspace; else python3 "benches/$bench.py"; fi
 done

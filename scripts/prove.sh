@@ -11,6 +11,9 @@ passed=0 failed=0 listed=()
 fuzz=${FUZZ_SECONDS:-60}
 releases=$GJALLARHORN_CACHE/releases
 last_release=f97d868a
+commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
+# The results of earlier steps and benches do not change the programs.
+git diff --quiet HEAD -- . :^benches/results :^docs/performance.md 2>/dev/null || commit+=-dirty
 
 # Ignored tests, one at a time and with their output.
 tests() { # FILTERSET [NAME=VALUE...]
@@ -174,7 +177,7 @@ step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
   [[ $1 =~ ${STEPS:-} ]] || why=${why:-' not selected'}
   if [ -n "$why" ]; then
     listed+=("not run  $1:${why%;}")
-    grep -qF -e "| $1 | passed" -e "| $1 | FAILED" "$results" || record "$1" "| $1 | not run:${why%;} | | | |"
+    grep -qF "| $1 |" "$results" || record "$1" "| $1 | no run recorded | | | |"
     return
   fi
   say "== $1"
@@ -186,11 +189,10 @@ step() { # [needs='VARIABLE|PATH...'] step NAME COMMAND...
   [ $status = 0 ] || word=FAILED
   if [ $word = passed ]; then passed=$((passed + 1)); else failed=$((failed + 1)); fi
   listed+=("$word   $1")
-  record "$1" "| $1 | $word | $((SECONDS - from)) s | $(date -u +%F) | $(git describe --always --exclude '*' --dirty) |"
+  record "$1" "| $1 | $word | $((SECONDS - from)) s | $(date -u +%F) | $commit |"
 }
 
-# Without a selection, the table starts anew.
-if [ -z "${STEPS:-}" ] || [ ! -e "$results" ]; then
+if [ ! -e "$results" ]; then
   printf '%s\n' '# The long tests' '' "The last run of each step of \`make prove\`, on $(nproc) cores with $(uname -sr)." '' \
     '| step | result | took | date | commit |' '|---|---|---|---|---|' >"$results"
 fi

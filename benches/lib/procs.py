@@ -54,7 +54,7 @@ def memory(pid: int) -> dict:
     children = family(pid)[1:]
     pss = sum(field(Path(f"/proc/{member}/smaps_rollup").read_text(), "Pss") for member in family(pid))
     return {"idle_kib": status(pid, "VmRSS"), "child_kib": sum(status(child, "VmRSS") for child in children),
-            "idle_pss_kib": pss}
+            "idle_pss_kib": pss, "file_kib": status(pid, "RssFile")}
 
 
 def status(pid: int, key: str) -> int:

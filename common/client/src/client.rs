@@ -11,7 +11,7 @@ use hyper::body::{Body as _, Incoming};
 use hyper::header::HeaderValue;
 use tokio::time::Instant;
 
-use crate::connect::{Connection, Wire, connect, within};
+use crate::connect::{Boxed, Connection, Wire, connect, within};
 use crate::error::{Error, ErrorKind, Stage, innermost};
 use crate::message::{Peer, Request, Response};
 use crate::settings::Settings;
@@ -71,12 +71,14 @@ impl Client {
 }
 
 impl Shared {
-    async fn exchange(&self, request: Request, peer: &Peer, deadline: Instant) -> Result<Response, Error> {
-        let wire = request.into_wire(peer, &self.user_agent)?;
-        let (connection, response) = self.deliver(&wire, peer, deadline).await?;
-        let response = self.receive(response, deadline).await?;
-        self.pool.keep(peer.clone(), connection, self.settings.idle);
-        Ok(response)
+    fn exchange<'a>(&'a self, request: Request, peer: &'a Peer, deadline: Instant) -> Boxed<'a, Response> {
+        Box::pin(async move {
+            let wire = request.into_wire(peer, &self.user_agent)?;
+            let (connection, response) = self.deliver(&wire, peer, deadline).await?;
+            let response = self.receive(response, deadline).await?;
+            self.pool.keep(peer.clone(), connection, self.settings.idle);
+            Ok(response)
+        })
     }
 
     async fn connect(&self, peer: &Peer, deadline: Instant) -> Result<Connection, Error> {

@@ -22,6 +22,9 @@ use crate::proxy::{Proxy, are_local};
 use crate::settings::Settings;
 use crate::tls::Tls;
 
+/// A future whose code is in this crate. The body of a plain `async fn` is compiled again in each crate that awaits it.
+pub(crate) type Boxed<'a, T> = std::pin::Pin<Box<dyn Future<Output = Result<T, Error>> + Send + 'a>>;
+
 /// The largest size of the headers of a response.
 const HEAD_BYTES: usize = 64 * 1024;
 /// How long the DNS may take to say that a name is local. Behind a proxy it may never answer for other names.

@@ -8,7 +8,7 @@ use hyper::header::HeaderValue;
 use tokio::time::Instant;
 
 use crate::client::broken;
-use crate::connect::{connect, within};
+use crate::connect::{Boxed, connect, within};
 use crate::error::{Error, Stage};
 use crate::message::{Peer, Request};
 use crate::settings::Settings;
@@ -28,6 +28,13 @@ pub struct Probed {
 /// # Errors
 /// As [`crate::Client::send`].
 pub async fn probe(request: Request, timeout: Duration) -> Result<Probed, Error> {
+    fn boxed(request: Request, timeout: Duration) -> Boxed<'static, Probed> {
+        Box::pin(send(request, timeout))
+    }
+    boxed(request, timeout).await
+}
+
+async fn send(request: Request, timeout: Duration) -> Result<Probed, Error> {
     let (peer, deadline) = (Peer::of(&request.uri)?, Instant::now() + timeout);
     let settings = Settings { plain_anywhere: true, ..Settings::default() };
     let agent =

@@ -52,8 +52,12 @@ impl<const MIN: u64, const MAX: u64> JsonSchema for Span<MIN, MAX> {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        json_schema!({"type": "string", "title": format!("a time from {} to {}", time_text(MIN), time_text(MAX))})
+        span_schema(MIN, MAX)
     }
+}
+
+fn span_schema(min: u64, max: u64) -> Schema {
+    json_schema!({"type": "string", "title": format!("a time from {} to {}", time_text(min), time_text(max))})
 }
 
 /// A number of bytes written as `512`, `64KiB` or `10 GB`, from `MIN` to `MAX` bytes.
