@@ -226,7 +226,7 @@ def verdict(value: float, budget: float, words: str) -> str:
     return f"≤ {words}: {'met' if value <= budget else 'NOT MET'}"
 
 
-def method(program: Path) -> list[str]:
+def method() -> list[str]:
     commit = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=TOP, capture_output=True, text=True).stdout.strip()
     unit, chart = limits.of_unit(), limits.of_chart()
     return [
@@ -266,7 +266,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--exporter", type=Path, default=TOP / "dist/x86_64-unknown-linux-musl/gjallarhorn-exporter")
     program, unit, chart = parser.parse_args().exporter, limits.of_unit(), limits.of_chart()
-    lines = method(program)
+    lines = method()
     with tempfile.TemporaryDirectory() as folder:
         machine = Machine(Path(folder), program)
         mixed, large = machine.mixed(SIZES[-1]), [machine.restic("many", n) for n in range(LARGE)]

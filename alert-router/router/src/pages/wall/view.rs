@@ -134,14 +134,20 @@ fn words(tile: &Tile, details: &Details) -> Vec<String> {
     if tile.facts.values().all(|value| value.is_nan()) {
         return vec!["unknown".into()];
     }
-    let words = tile.facts.iter().filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value));
-    let ago =
-        |age: f64| if age.is_finite() { format!("read back {} ago", seconds(age)) } else { "never read back".into() };
-    let words: Vec<_> = words.chain(details.read_back.age(tile).map(ago)).collect();
-    if words.is_empty() && details.basics.words(tile).is_empty() {
+    let words: Vec<_> = tile.facts.iter().filter_map(|(fact, value)| self::fact(tile.kind, *fact, *value)).collect();
+    if words.is_empty() && small_words(tile, details).is_empty() {
         vec![if tile.kind == Kind::Pool { "online" } else { "up" }.into()]
     } else {
         words
+    }
+}
+
+/// What a tile shows in small type, so that three rows of tiles fit a touch screen.
+fn small_words(tile: &Tile, details: &Details) -> Vec<String> {
+    match details.read_back.age(tile) {
+        Some(age) if age.is_finite() => vec![format!("read back {} ago", seconds(age))],
+        Some(_) => vec!["never read back".into()],
+        None => details.basics.words(tile),
     }
 }
 
