@@ -1,19 +1,40 @@
 //! Free ports, temporary folders, the programs of this workspace, and the cache for large downloads and images.
 
-use std::net::{Ipv4Addr, TcpListener};
+use std::fs::{self, File};
+use std::io::{Seek as _, Write as _};
+use std::net::Ipv4Addr;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
 use anyhow::{Context, Result, ensure};
+use tokio::net::TcpSocket;
 
-/// A free port of 127.0.0.1.
+/// Below the ports that the kernel picks by itself. It could give one of those to another socket before a program binds it, or while
+/// the program restarts.
+const PORTS: Range<u64> = 11_000..16_000;
+
+/// A free port of 127.0.0.1. All test processes take their ports in turn, so a port stays free for its test.
 ///
 /// # Errors
-/// When there is no free port.
+/// When the cache cannot be written, or there is no free port.
 pub fn free_port() -> Result<u16> {
-    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).context("ask for a free port")?;
-    Ok(listener.local_addr()?.port())
+    fs::create_dir_all(cache()).context("make the cache")?;
+    let mut counter =
+        File::options().create(true).append(true).open(cache().join("ports")).context("count the ports")?;
+    for _ in PORTS {
+        // Appending is atomic, so each caller gets another position.
+        counter.write_all(b".")?;
+        let port = u16::try_from(PORTS.start + counter.stream_position()? % (PORTS.end - PORTS.start))?;
+        // A process that another thread starts just now keeps this socket for a moment. Unlike a listener, it is in nobody's way.
+        let probe = TcpSocket::new_v4()?;
+        probe.set_reuseaddr(true)?;
+        if probe.bind((Ipv4Addr::LOCALHOST, port).into()).is_ok() {
+            return Ok(port);
+        }
+    }
+    anyhow::bail!("all ports in {PORTS:?} are in use")
 }
 
 /// A temporary folder, removed when dropped.
@@ -120,6 +141,9 @@ fn target() -> Result<PathBuf> {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+    use std::net::TcpListener;
+
     use super::*;
 
     #[test]
@@ -131,5 +155,13 @@ mod tests {
     fn a_free_port_can_be_bound() {
         let port = free_port().unwrap();
         TcpListener::bind((Ipv4Addr::LOCALHOST, port)).unwrap();
+    }
+
+    #[test]
+    fn a_port_is_given_out_once_and_never_by_the_kernel() {
+        let ports: BTreeSet<u16> = (0..300).map(|_| free_port().unwrap()).collect();
+        assert_eq!(ports.len(), 300);
+        let kernels = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap().local_addr().unwrap().port();
+        assert!(ports.iter().all(|port| *port < kernels));
     }
 }
