@@ -6,8 +6,9 @@ while IFS= read -r line; do
     client_address=* | sender=* | recipient=*) key+="${line#*=}/" ;;
     '')
       seen=$1/$(printf '%s' "$key" | sha1sum | cut -d' ' -f1)
-      [ -e "$seen" ] || : >"$seen"
-      if [ $(($(date +%s) - $(stat -c %Y "$seen"))) -ge "$2" ]; then
+      now=$(date +%s%3N)
+      [ -s "$seen" ] || echo "$now" >"$seen"
+      if [ $(((now - $(<"$seen")) / 1000)) -ge "$2" ]; then
         printf 'action=dunno\n\n'
       else
         printf 'action=451 4.7.1 Greylisted, try again later\n\n'

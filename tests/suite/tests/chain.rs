@@ -58,11 +58,15 @@ fn two_lost_disks_are_one_message_that_lists_what_follows() -> Result<()> {
     let message = world.phone("the lost redundancy and what follows", |message| {
         message.content().contains("can lose 0 more") && message.everything().contains("Also: pool tank")
     })?;
-    world.letter("the mail", |mail| mail.everything().contains("Also: pool tank"))?;
+    // The warning fires 15 s after its cause. A mail that has left by then cannot list it.
+    let letter = world.letter("the mail", |mail| mail.everything().contains("can lose 0 more"))?;
     machine.swap("2.3.9/healed")?;
     world.phone("the good end", |healed| healed.id == message.id && healed.content().starts_with('✅'))?;
     let rings: Vec<_> = world.discord.messages().into_iter().filter(gjallarhorn_rig::discord::Message::rang).collect();
     assert_eq!(rings.len(), 1, "{:?}", rings.iter().map(|message| message.everything()).collect::<Vec<_>>());
+    for mail in world.mail.mailbox()? {
+        assert_eq!(subject(&mail), subject(&letter), "the warning has no mail of its own");
+    }
     Ok(())
 }
 
