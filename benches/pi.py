@@ -29,7 +29,8 @@ TOP = HERE.parent
 COLLECTORS = ["--collector.disable-defaults", "--collector.hwmon", "--collector.thermal_zone", "--collector.cpufreq",
               "--web.disable-exporter-metrics"]
 ROWS = [("idle RSS", "idle_kib", "KiB", 0.35), ("idle RSS of its child", "child_kib", "KiB", None),
-        ("RSS after the scrapes", "after_kib", "KiB", None), ("CPU of a scrape", "cpu_us", "µs", 0.15),
+        ("RSS after the scrapes", "after_kib", "KiB", None), ("CPU of a scrape", "cpu_us", "µs", None),
+        ("– for each series", "series_us", "µs", 0.15),
         ("whole process, by the second", "steady_us", "µs", None), ("series", "series", "", None),
         ("page", "bytes", "bytes", None)]
 SHORT, LONG = 15, 75
@@ -50,6 +51,7 @@ def main() -> None:
         taken = {name: medians(rounds) for name, rounds in samples.items()}
         for name, cost in steady(commands, options.steady).items():
             taken[name]["steady_us"] = cost
+            taken[name]["series_us"] = round(taken[name]["cpu_us"] / taken[name]["series"], 1)
         calls = by_the_second(commands["ours"])
         alarms = {name: alarm(argv) for name, argv in commands.items()}
     publish("pi", report(options, taken, calls, alarms))
