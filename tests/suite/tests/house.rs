@@ -1,6 +1,9 @@
 //! Checks the rules for the sources of this project.
 
-use anyhow::Result;
+use std::collections::BTreeSet;
+use std::process::Command;
+
+use anyhow::{Result, ensure};
 use gjallarhorn_rig::place::checkout;
 use gjallarhorn_suite::house::{Graph, architecture, commands, links};
 use gjallarhorn_suite::tree;
@@ -8,6 +11,30 @@ use gjallarhorn_suite::tree;
 #[test]
 fn crates_have_only_allowed_dependencies() -> Result<()> {
     assert_eq!(Graph::of_checkout()?.forbidden_dependencies(), [""; 0]);
+    Ok(())
+}
+
+/// Tests build the programs with `cargo build --workspace`. With other features than `cargo test`, it would compile everything again.
+#[test]
+fn tests_add_no_feature_to_a_library_of_the_programs() -> Result<()> {
+    let libraries = |edges| -> Result<BTreeSet<String>> {
+        let mut cargo = Command::new(env!("CARGO"));
+        cargo.args([
+            "tree",
+            "--frozen",
+            "--workspace",
+            "--prefix=none",
+            "--color=never",
+            "--format={p} {f}",
+            "--edges",
+            edges,
+        ]);
+        let output = cargo.current_dir(checkout()).output()?;
+        ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        Ok(String::from_utf8(output.stdout)?.lines().map(|line| line.replace(" (*)", "")).collect())
+    };
+    let changed = &libraries("normal,build")? - &libraries("normal,build,dev")?;
+    assert!(changed.is_empty(), "add the features that tests use to tests/rig/Cargo.toml, for {changed:?}");
     Ok(())
 }
 
