@@ -15,10 +15,10 @@ commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown
 # The results of earlier steps and benches do not change the programs.
 git diff --quiet HEAD -- . :^benches/results :^docs/performance.md 2>/dev/null || commit+=-dirty
 
-# Ignored tests, one at a time and with their output.
+# Ignored tests, with their output. They run one at a time, unless AT_ONCE has another number: that suits tests that mostly wait.
 tests() { # FILTERSET [NAME=VALUE...]
   local -x GJALLARHORN_PEERS=debian "${@:2}"
-  ignored_tests long --no-capture -E "$1"
+  ignored_tests long --test-threads "${AT_ONCE:-1}" -E "$1"
 }
 
 # A lost disk reaches Discord through the programs in a folder, with the rules that they write.
@@ -63,7 +63,7 @@ upgrades() {
 
 ordinary_life() {
   build $last_release
-  tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases"
+  tests 'test(/^ordinary_life::long::/)' GJALLARHORN_RELEASES="$releases" AT_ONCE=4
 }
 
 # Describes each library of the product as cargo-semver-checks does. That program would check all dependencies anew for each crate.
@@ -204,7 +204,7 @@ needs=./.git step 'cargo install' cargo_install
 step 'packages' packages
 needs='dist/*_amd64.deb' step 'the packages on Debian 13' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=trixie
 needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
-needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/) - test(compose::)'
+needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/) - test(compose::)' AT_ONCE=2
 needs='dist/*_amd64.deb dist/*.oci.tar' step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
 needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
@@ -216,7 +216,7 @@ step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - t
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
 needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
 needs=GJALLARHORN_ADDON_RULES step "sick nodes beside the rules of MicroK8s' addon" tests 'test(/^sick_node::/)'
-step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^restarts::upgrade::/)'
+step 'missing data and restarts' tests 'test(/^(gaps|restarts)::/) - test(/^restarts::upgrade::/)' AT_ONCE=2
 step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
