@@ -17,3 +17,12 @@ fail() { say "$1"; exit "${2:-1}"; }
 ignored_tests() { # PROFILE [ARGUMENT...]
   tests/rig/peers/conda.sh cargo-nextest nextest run --locked --workspace --run-ignored only --profile "$@"
 }
+
+# Downloads the programs of other projects. A test that starts one in a network namespace cannot do that.
+unpack_peers() {
+  local package
+  for package in prometheus prometheus-alertmanager prometheus-node-exporter postfix libfaketime nut-server dnsmasq-base udev; do
+    tests/rig/peers/debian.sh "$package" || return
+  done
+  tests/rig/restic/restic.sh bookworm version && tests/rig/restic/restic.sh trixie version && tests/rig/peers/conda.sh rclone version
+}

@@ -6,6 +6,8 @@
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 export CARGO_TERM_COLOR=never
 scripts/setup.sh root conda build peers restic guest pi arm64 dqlite package prove
+unpack_peers >/dev/null
+for package in prometheus{,-alertmanager,-node-exporter}; do tests/rig/peers/debian.sh "$package" sid >/dev/null; done
 results=benches/results/prove.md
 passed=0 failed=0 listed=()
 fuzz=${FUZZ_SECONDS:-60}

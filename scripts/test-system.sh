@@ -27,14 +27,6 @@ charts() {
   deploy/helm/test.sh && deploy/kustomize/render.sh --check && deploy/cluster/test.sh
 }
 
-peers() {
-  local package
-  for package in prometheus prometheus-alertmanager prometheus-node-exporter postfix libfaketime nut-server dnsmasq-base udev; do
-    tests/rig/peers/debian.sh "$package" || return
-  done
-  tests/rig/restic/restic.sh bookworm version && tests/rig/restic/restic.sh trixie version && tests/rig/peers/conda.sh rclone version
-}
-
 # Runs steps while others run. `joined` waits for them and shows their output.
 beside() { # FUNCTION
   "$1" >.state/test/"$1".out 2>&1 &
@@ -55,7 +47,7 @@ images() {
 }
 
 beside images
-step peers peers
+step peers unpack_peers
 step rules rules
 step build cargo build --locked --workspace
 export GJALLARHORN_DIST=.state/test/dist
