@@ -71,6 +71,8 @@ mod long {
         life.play(&Event::AllTold)?;
         life.house.give_packages(&packages("amd64")?)?;
         Host::ALL.into_iter().try_for_each(|host| life.play(&Event::Upgrade(host)))?;
+        // `check` reports a scrape that has met a restart, until the next scrape.
+        life.play(&Event::Pause(30))?;
         let said = life.house.check()?;
         ensure!(said.contains("stays dead after a reboot") && said.contains("silence and send alerts"), "{said}");
         life.play(&Event::SetUpAgain)?;

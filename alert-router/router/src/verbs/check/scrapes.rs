@@ -14,6 +14,9 @@ use crate::names::{is_ip, short, without_port};
 const JOB: &str = "gjallarhorn-exporter";
 const ROUTER_JOB: &str = "gjallarhorn-router";
 
+/// Prometheus only knows the result of its last scrape, which may have met a restart.
+const JUST_STARTED: &str = "If it was just started or upgraded, check again in a minute.";
+
 /// Everything wrong with the targets.
 pub(super) fn judge(prometheus: &Prometheus) -> Vec<Finding> {
     let mut findings = scraped(prometheus);
@@ -46,7 +49,10 @@ fn router(prometheus: &Prometheus) -> Option<Finding> {
     }
     let down = routers.iter().find(|target| target.health == "down")?;
     let (url, error) = (shown(&address(&down.scrape_url)), shown(&down.last_error));
-    Some(Finding::new(format!("it cannot scrape the router at {url}: {error}. Compare that with `listen`"), ""))
+    let what = format!(
+        "it cannot scrape the router at {url}: {error}. {JUST_STARTED} Otherwise compare that address with `listen`"
+    );
+    Some(Finding::new(what, ""))
 }
 
 fn intervals(prometheus: &Prometheus) -> Vec<Finding> {
@@ -81,7 +87,9 @@ fn scraped(prometheus: &Prometheus) -> Vec<Finding> {
     }
     for target in ours.iter().filter(|target| target.health == "down") {
         let (instance, error) = (shown(&target.labels.origin.instance), shown(&target.last_error));
-        let what = format!("the exporter of {instance} does not answer: {error}. See whether it runs, on its host:");
+        let what = format!(
+            "the exporter of {instance} does not answer: {error}. {JUST_STARTED} Otherwise see whether it runs, on its host:"
+        );
         findings.push(Finding::new(what, "systemctl status gjallarhorn-exporter"));
     }
     findings
