@@ -89,8 +89,8 @@ fn settings_outlast_an_upgrade_of_the_chart() -> Result<()> {
     let objects: Value = serde_json::from_str(&tree::read(&folder.path().join("rules.json"))?)?;
     let stored = groups(objects["items"].as_array().into_iter().flatten().map(|object| &object["spec"]));
     ensure!(
-        stored == of_router(&format!("{TANK_AND_PI}\nhouse: all\noptional: all"))?,
-        "the API server has other rules"
+        stored == of_chart(&helm()?, &format!("{TANK_AND_PI}\nhouse: all\noptional: all"))?,
+        "the upgraded release has other rules than a new one"
     );
     write(&stored, &folder.path().join("rules.yaml"))?;
     has_tank_and_pi(&[&folder.path().join("rules.yaml")])
