@@ -36,14 +36,14 @@ pub(super) fn start(
     tasks.spawn(async move {
         let mut ticks = interval_at(Instant::now() + INTERVAL, INTERVAL);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut patience = 0;
+        let mut recovery = Recovery::default();
         loop {
             ticks.tick().await;
             let finding = match &alertmanagers {
                 Some(alertmanagers) => find(alertmanagers, Option::as_ref(&prometheus)).await,
                 None => Some((None, false)),
             };
-            let finding = finding.filter(|(found, _)| !is_recovering(*found, &mut patience));
+            let finding = finding.filter(|(found, _)| !recovery.explains(*found));
             let event = finding.and_then(|(found, has_other)| shared.engine().probed(DEFAULT_SENDER, found, has_other));
             if let Some(event) = event {
                 let _ = events.submit(event, Vec::new()).await;
@@ -55,15 +55,31 @@ pub(super) fn start(
     });
 }
 
-/// Whether a finding only shows that the servers have just come back. It would advise to change a configuration that is right.
-fn is_recovering(found: Option<ChainBreak>, patience: &mut u8) -> bool {
-    let is_recovering = found == Some(ChainBreak::NotForwarded) && *patience > 0;
-    *patience = match found {
-        Some(ChainBreak::NotForwarded) => patience.saturating_sub(1),
-        Some(_) => ON_ITS_WAY,
-        None => 0,
-    };
-    is_recovering
+/// Tells a new break from the return of the servers, during which a finding would advise to change a configuration that is right.
+#[derive(Default)]
+struct Recovery {
+    /// The last finding that counted.
+    cause: Option<ChainBreak>,
+    /// How many findings were left out since.
+    left_out: u8,
+}
+
+impl Recovery {
+    /// Whether a finding only shows that the servers have just come back.
+    fn explains(&mut self, found: Option<ChainBreak>) -> bool {
+        let is_expected = match (self.cause, found) {
+            (Some(cause), Some(ChainBreak::NotForwarded)) => cause != ChainBreak::NotForwarded,
+            // Prometheus answers before it has evaluated its rules. It may have been down together with Alertmanager.
+            (Some(ChainBreak::PrometheusDown | ChainBreak::AlertmanagerDown), Some(ChainBreak::NoRules)) => true,
+            _ => false,
+        };
+        if is_expected && self.left_out < ON_ITS_WAY {
+            self.left_out += 1;
+            return true;
+        }
+        *self = Self { cause: found, left_out: 0 };
+        false
+    }
 }
 
 /// What is broken, and whether Alertmanager has the Watchdog alert of another project; `None` if it does not say.
@@ -113,12 +129,25 @@ mod tests {
         url
     }
 
+    fn left_out<const N: usize>(findings: [Option<ChainBreak>; N]) -> [bool; N] {
+        let mut recovery = Recovery::default();
+        findings.map(|found| recovery.explains(found))
+    }
+
     #[test]
     fn a_watchdog_on_its_way_is_no_finding_but_one_that_stays_away_is() {
-        let (dead, missing, mut patience) = (Some(ChainBreak::AlertmanagerDown), Some(ChainBreak::NotForwarded), 0);
+        let (dead, missing) = (Some(ChainBreak::AlertmanagerDown), Some(ChainBreak::NotForwarded));
         let findings = [missing, dead, missing, missing, missing, missing, dead, None, missing];
-        let left_out = findings.map(|found| is_recovering(found, &mut patience));
-        assert_eq!(left_out, [false, false, true, true, true, false, false, false, false]);
+        assert_eq!(left_out(findings), [false, false, true, true, true, false, false, false, false]);
+    }
+
+    #[test]
+    fn a_prometheus_that_has_just_started_does_not_lack_its_rules() {
+        let idle = Some(ChainBreak::NoRules);
+        for dead in [Some(ChainBreak::PrometheusDown), Some(ChainBreak::AlertmanagerDown)] {
+            let findings = [idle, idle, dead, idle, idle, idle, idle, idle];
+            assert_eq!(left_out(findings), [false, false, false, true, true, true, false, false]);
+        }
     }
 
     #[tokio::test]
