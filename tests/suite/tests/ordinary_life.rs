@@ -180,6 +180,7 @@ impl Life {
             Event::Pause(seconds) => return pause(*seconds),
             Event::AllTold => return self.wait_until_told(|_| true),
             Event::Repair(fault) => self.wait_until_told(|other| other == fault)?,
+            Event::Fail(fault) if fault.kind.breaks_chain() => self.wait_until_chain_is_green(fault)?,
             _ => {}
         }
         let from = unix_now();
@@ -220,6 +221,16 @@ impl Life {
             }
         }
         Ok(())
+    }
+
+    /// A break that begins before the last one is seen to be over only changes the open message, and does not ring.
+    fn wait_until_chain_is_green(&self, next: &Fault) -> Result<()> {
+        until("the end of the last break", PATIENCE, || {
+            let lines = self.house.phone.lines();
+            let last = lines.iter().filter(|line| next.is_subject_of(&line.text)).max_by_key(|line| line.at);
+            let is_red = last.is_some_and(|line| line.text.starts_with('🔴'));
+            (!is_red).then_some(()).or_else(|| pause(2).ok().and(None))
+        })
     }
 
     /// Waits until each of these standing faults was told, or is overdue.

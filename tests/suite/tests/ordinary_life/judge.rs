@@ -55,7 +55,7 @@ impl Fault {
     }
 
     /// Whether a text is about the thing that has this fault.
-    fn is_subject_of(&self, text: &str) -> bool {
+    pub(super) fn is_subject_of(&self, text: &str) -> bool {
         let thing = match &self.kind {
             Kind::DiskErrors(device) => device,
             Kind::Degraded | Kind::NoRedundancy => "pool tank",
