@@ -29,7 +29,7 @@ pub async fn all(source: &Source, url: Option<&String>, config: &Config) -> Resu
         Err(error) => return on_disk(source, &format!("{error:#}")).await,
     };
     let mut remarks = in_prometheus(source, &api, &loaded).await?;
-    remarks.extend(unwatched::remarks(&api, &loaded).await);
+    remarks.extend(unwatched::remarks(&api, &loaded, config.partner.as_ref()).await);
     Ok(remarks)
 }
 

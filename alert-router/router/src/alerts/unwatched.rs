@@ -7,7 +7,8 @@ use super::prometheus::Loaded;
 use super::remark::{Remark, Verdict};
 use crate::api::Api;
 use crate::api::prometheus::query;
-use crate::names::without_port;
+use crate::config::{Partner, PartnerRole};
+use crate::names::{short, without_port};
 
 /// The exporters that answer, and have had the time to read their disks. The chart's pods for backups and the quorum are no hosts.
 const HOSTS: &str = "up{job=~\".*gjallarhorn-exporter.*\",job!~\".*-(backup|quorum)\"} == 1 \
@@ -52,8 +53,8 @@ const DATA: [(&[&str], &str, Needs); 7] = [
 ];
 
 /// One remark for each set of hosts that lack the same data.
-pub(super) async fn remarks(api: &Api, loaded: &Loaded) -> Vec<Remark> {
-    let lacking = match lacking(api, loaded).await {
+pub(super) async fn remarks(api: &Api, loaded: &Loaded, partner: Option<&Partner>) -> Vec<Remark> {
+    let lacking = match lacking(api, loaded, partner).await {
         Ok(lacking) => lacking,
         Err(why) => return vec![Verdict::NotChecked.because(format!("which hosts have data for their alerts: {why}"))],
     };
@@ -70,13 +71,20 @@ pub(super) async fn remarks(api: &Api, loaded: &Loaded) -> Vec<Remark> {
     lacking.into_iter().map(remark).collect()
 }
 
-async fn lacking(api: &Api, loaded: &Loaded) -> Result<BTreeMap<(Needs, Vec<String>), Vec<&'static str>>, String> {
+async fn lacking(
+    api: &Api,
+    loaded: &Loaded,
+    partner: Option<&Partner>,
+) -> Result<BTreeMap<(Needs, Vec<String>), Vec<&'static str>>, String> {
     let (all, mut lacking) = (hosts_with(api, HOSTS).await?, BTreeMap::<_, Vec<_>>::new());
     for (alerts, data, needs) in DATA {
         if !alerts.iter().any(|alert| loaded.has(alert)) {
             continue;
         }
-        let with_data = hosts_with(api, data).await?;
+        let mut with_data = hosts_with(api, data).await?;
+        if needs == Needs::NodeExporter {
+            with_data.extend(all.iter().filter(|host| scrapes_itself(host, partner)).cloned());
+        }
         for alert in alerts.iter().filter(|alert| loaded.has(alert)) {
             let is_on = |host: &&String| !loaded.is_off(alert, host);
             let hosts: Vec<String> = all.difference(&with_data).filter(is_on).cloned().collect();
@@ -86,6 +94,12 @@ async fn lacking(api: &Api, loaded: &Loaded) -> Result<BTreeMap<(Needs, Vec<Stri
         }
     }
     Ok(lacking)
+}
+
+/// Each machine of a pair scrapes its own node_exporter, which the other one cannot reach. `check` on that machine judges it.
+fn scrapes_itself(host: &str, partner: Option<&Partner>) -> bool {
+    let of_pair = partner.filter(|partner| partner.role != PartnerRole::Witness);
+    of_pair.is_some_and(|partner| short(&partner.policy().name).eq_ignore_ascii_case(short(host)))
 }
 
 /// The hosts that have these series. The rules know the host of a node_exporter whose `instance` is an address.

@@ -53,10 +53,7 @@ fn a_pair(suite: &str) -> Result<()> {
         home.until(targets, |up| up.lines().count() == 9 && second.shell(targets).is_ok_and(|other| other == up))?
     );
     // An Alertmanager that was just restarted gets the Watchdog only when Prometheus repeats it.
-    println!(
-        "{}",
-        home.until("gjallarhorn-router check", |said| !said.contains("failed") && !said.contains("warning"))?
-    );
+    println!("{}", home.until("gjallarhorn-router check", is_good)?);
     println!("{}", second.shell("gjallarhorn-router check")?);
     ensure!(home.discord.messages().len() == 4, "{:#?}", home.discord.messages());
     ensure!(of_second.messages().is_empty(), "{:#?}", of_second.messages());
@@ -69,6 +66,11 @@ fn a_pair(suite: &str) -> Result<()> {
     both_come_back(&mut home)?;
     home.says("gjallarhorn-router setup --undo --yes", 0, &["The setup is undone"])?;
     home.says("ss -Hltun | awk '{ print $5 }' | grep -E ':(909.|9100)$' | grep -v ^127.0.0.1", 1, &[]).map(drop)
+}
+
+/// Only odin has no node_exporter.
+fn is_good(check: &str) -> bool {
+    !check.contains("failed") && !check.replace("warning: no data from odin for HostTooHot", "").contains("warning")
 }
 
 fn has_two_members(home: &Home) -> Result<()> {
@@ -114,5 +116,5 @@ fn both_come_back(home: &mut Home) -> Result<()> {
     has_two_members(home)?;
     home.hosts[2].shell(&format!("{API}/api/v2/silences {SILENCE}"))?;
     home.until(&format!("{API}/api/v2/silences"), |all| all.contains("pi-2"))?;
-    home.until("gjallarhorn-router check", |said| !said.contains("failed") && !said.contains("warning")).map(drop)
+    home.until("gjallarhorn-router check", is_good).map(drop)
 }
