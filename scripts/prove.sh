@@ -1,6 +1,6 @@
 #!/bin/bash
 # prove.sh: the long tests, with the newest Prometheus and Alertmanager, new recordings of every pool state on both
-# OpenZFS versions, and more cases for each property test. All steps take about four hours on two cores. `make prove STEPS=REGEX` only
+# OpenZFS versions, and more cases for each property test. All steps take many hours on two cores. `make prove STEPS=REGEX` only
 # runs the steps whose names match. Each step is listed as passed, failed, or not run and why; benches/results/prove.md has its last run.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
