@@ -5,7 +5,7 @@ use gjallarhorn_rig::chain::{Pace, World};
 use gjallarhorn_rig::wait::{DEFAULT_TIMEOUT, unix_now, until};
 
 use super::hosts::Server;
-use super::{Case, check_rings, wait_until_firing};
+use super::{Case, TIMEOUT, check_rings, wait_until_firing};
 
 /// The page, the series, and what follows it when all is well and with a trouble.
 const CHANGES: [(&str, &str, &str, &str, Case); 5] = [
@@ -72,6 +72,9 @@ fn each_trouble_is_one_line_on_the_phone() -> Result<()> {
     let server = Server::start()?;
     let world = World::behind(&[(server.port, "odin".to_owned())], Pace::InOrder)?;
     until("a healthy cluster", DEFAULT_TIMEOUT, || world.prometheus.value("kube_pod_info").ok()?)?;
+    // DiskBadSectors compares with one sample every two minutes.
+    let earlier = "min_over_time(smartctl_device_attribute[1d:2m])";
+    until("an earlier count of sectors", TIMEOUT, || world.prometheus.value(earlier).ok()?)?;
     for (page, series, well, trouble, _) in CHANGES {
         server.report(page, series, well, trouble)?;
     }
