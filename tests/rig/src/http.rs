@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail};
 
-const DEADLINE: Duration = Duration::from_secs(30);
+/// On a busy machine, a reload of Prometheus can take more than half a minute.
+const DEADLINE: Duration = Duration::from_secs(90);
 
 /// A response.
 #[derive(Clone, Debug)]
