@@ -5,14 +5,11 @@ use std::time::Duration;
 use crate::scrape::Scrape;
 use crate::state::TrackedAlert;
 use crate::state::certainty::{Doubt, Ending};
-use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH};
+use crate::state::heartbeat::{Heartbeat, Heartbeats, LONG_ENOUGH, SHARED_END_WAIT};
 use crate::time::Timestamp;
 
 /// How long the end of an alert without evidence waits for the end of the Watchdog alert.
 pub(super) const END_WAIT: Duration = Duration::from_secs(115);
-/// The same with two Prometheus and two Alertmanagers. A machine that was frozen ends its alerts when it wakes up. The other Prometheus
-/// sends them again within 75 seconds, and Alertmanager passes that on within 75 more.
-pub(super) const SHARED_END_WAIT: Duration = Duration::from_secs(180);
 /// An alert expires at least so long after its Prometheus has stopped, which sends it about every 75 seconds.
 const STOPPED_BEFORE: Duration = Duration::from_secs(150);
 /// After a longer outage Prometheus restores no alert, so one with a long `for` may still be pending.

@@ -9,6 +9,7 @@ use crate::names::TargetName;
 use crate::notification::Kind;
 use crate::plan::{self, Candidate, Next};
 use crate::policy::{ABOUT_PARTNER, Policy, Severity};
+use crate::state::heartbeat::SHARED_END_WAIT;
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
 
@@ -73,16 +74,23 @@ pub(crate) fn next(
     next
 }
 
-/// An end without evidence waits while the partner sees the fault. The Prometheus here may have been cut off from an exporter.
-fn disputed_until(view: &PartnerView, candidate: &Candidate<'_>) -> Timestamp {
-    let group = candidate.group;
-    let fires_there = |alert: &TrackedAlert| {
-        let mut seen = view.groups(candidate.id, group).filter(|known| known.sees_fault);
-        alert.evidence_id().is_none() && seen.any(|known| known.firing_of(alert).is_some_and(|(_, lasts)| lasts))
+/// How long an end without evidence waits. The Prometheus of either machine may have been cut off from an exporter.
+fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_>) -> Timestamp {
+    let can_be_disputed = !group.open && !group.is_own() && view.targets.is_some();
+    let Some(closed_at) = group.closed_at.filter(|_| can_be_disputed) else { return Timestamp::default() };
+    let without_evidence = || group.alerts.iter().filter(|alert| alert.evidence_id().is_none());
+    let partner_sees_fault = |alert: &TrackedAlert| {
+        let mut seen = view.groups(id, group).filter(|known| known.sees_fault);
+        seen.any(|known| known.firing_of(alert).is_some_and(|(_, lasts)| lasts))
     };
-    let is_disputed = || view.targets.is_some() && !group.is_own() && group.alerts.iter().any(fires_there);
-    let closed_at = group.closed_at.filter(|_| !group.open && is_disputed());
-    closed_at.map(|closed_at| closed_at.max(view.answers_since).after(BACK_WAIT)).unwrap_or_default()
+    if without_evidence().any(partner_sees_fault) {
+        closed_at.max(view.answers_since).after(BACK_WAIT)
+    } else if without_evidence().any(TrackedAlert::was_dropped) {
+        // A machine that returns sends its wrong ends to the other one too, so at first the agreement of both proves nothing.
+        view.answers_since.after(SHARED_END_WAIT)
+    } else {
+        Timestamp::default()
+    }
 }
 
 /// Until its first scrape, a Prometheus that returns still sees the faults that were repaired while it was away.

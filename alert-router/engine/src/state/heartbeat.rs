@@ -17,6 +17,9 @@ pub(crate) const REPLICA_LABELS: [&str; 3] = ["replica", "prometheus_replica", "
 
 /// How long Prometheus must run until an alert that it forgot fires again. It restores a `for` of ten minutes or more.
 pub(crate) const LONG_ENOUGH: Duration = Duration::from_secs(15 * 60);
+/// How long the end of an alert without evidence waits in a pair. A machine that was frozen or cut off ends its alerts wrongly. The other
+/// Prometheus sends them again within 75 seconds, and Alertmanager passes that on within 75 more.
+pub(crate) const SHARED_END_WAIT: Duration = Duration::from_secs(180);
 /// The intervals of a frequent Watchdog alert. A shorter one is that between the copies of two Alertmanagers.
 pub(super) const FREQUENT: Range<Duration> = Duration::from_secs(45)..Duration::from_secs(200);
 /// The most Watchdog alerts of one sender that are stored.

@@ -37,6 +37,11 @@ impl TrackedAlert {
         self.doubt().is_some_and(|doubt| doubt.reason == Reason::Lost)
     }
 
+    /// Whether Alertmanager has dropped it, without evidence of its end.
+    pub(crate) fn was_dropped(&self) -> bool {
+        self.certainty.as_ref().is_some_and(|certainty| certainty.dropped_at.is_some())
+    }
+
     /// What Prometheus has said about its scrape target since it was lost.
     pub(crate) fn scraped(&self) -> Option<Scraped> {
         self.certainty.as_ref()?.scraped.filter(|_| self.is_lost())

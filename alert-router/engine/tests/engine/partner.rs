@@ -363,6 +363,35 @@ fn a_router_that_was_frozen_or_cut_off_tells_no_end_that_is_none() {
     }
 }
 
+/// The Prometheus of a machine that is cut off ends the alert. At its return it sends that end to the other machine too, and only then
+/// finds the fault again.
+#[test]
+fn the_return_of_a_machine_that_was_cut_off_tells_only_a_true_end() {
+    let cases = [PRIMARY, STANDBY].into_iter().flat_map(|away| [(away, 2, true), (away, 5, true), (away, 2, false)]);
+    for (away, minutes, lasts) in cases {
+        let (mut pair, tank) = (Pair::new(), critical("tank"));
+        let pass = |pair: &mut Pair, minutes: u64| {
+            for _ in 0..minutes {
+                pair.receive("w", &watchdog(pair.now())).run(60);
+            }
+        };
+        pass(pair.receive("g", std::slice::from_ref(&tank)), 10);
+        let ended = [Alert { ends_at: Some(pair.now()), ..over(&tank) }];
+        pair.routers[away].world.receive(hook("g", &ended));
+        pair.is_split = true;
+        pair.routers[away].failure = Some(Outcome::Retry { after: None, reason: "no route".to_owned() });
+        pass(&mut pair, minutes);
+        (pair.is_split, pair.routers[away].failure) = (false, None);
+        pass(pair.receive("g", &ended), 2);
+        if lasts {
+            pair.receive("g", &[alert("ZfsPoolDegraded", "critical", "tank", pair.now().secs() - START.secs() - 90)]);
+        }
+        pass(&mut pair, 2);
+        let shows_end = pair.sent.iter().any(|sent| sent.line.starts_with('✅') && sent.line.contains("tank"));
+        assert_eq!(shows_end, !lasts, "{away} away for {minutes} min: {:#?}", pair.sent);
+    }
+}
+
 #[test]
 fn the_standby_knows_the_messages_of_the_primary_and_their_reactions() {
     let mut pair = Pair::new();

@@ -22,7 +22,7 @@ const PLAIN_RULE: &str = r#"groups:
 "#;
 
 /// Writes all files of a machine into `folder`.
-pub(super) fn write(folder: &Path, index: usize, phone: &Peer) -> Result<()> {
+pub(super) fn write(folder: &Path, index: usize, phone: &Peer, asks_prometheus: bool) -> Result<()> {
     fs::create_dir_all(folder.join("rules"))?;
     for entry in fs::read_dir(checkout().join("rules/essential"))? {
         let entry = entry?;
@@ -34,14 +34,15 @@ pub(super) fn write(folder: &Path, index: usize, phone: &Peer) -> Result<()> {
         ("token", TOKEN.to_owned()),
         ("webhook", phone.tls_url()),
         ("authority.pem", phone.ca_pem().to_owned()),
-        ("router.yaml", router(&at, index)),
+        ("router.yaml", router(&at, index, asks_prometheus)),
         ("alertmanager.yml", alertmanager(&at)?),
         ("prometheus.yml", prometheus(&at)),
     ];
     files.iter().try_for_each(|(name, text)| Ok(fs::write(folder.join(name), text)?))
 }
 
-fn router(at: &str, index: usize) -> String {
+fn router(at: &str, index: usize, asks_prometheus: bool) -> String {
+    let prometheus = if asks_prometheus { "prometheus: http://127.0.0.1:9090" } else { "" };
     let (other, name, role) = (ADDRESSES[1 - index], NAMES[1 - index], ["primary", "standby"][index]);
     format!(
         "listen: [':19193']
@@ -52,6 +53,7 @@ alertmanagers: ['http://127.0.0.1:9093', 'http://{other}:9093']
 partner: {{url: 'http://{other}:19193', name: {name}, role: {role}}}
 reactions: true
 weekly_report: [phone]
+{prometheus}
 "
     )
 }

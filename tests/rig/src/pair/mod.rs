@@ -85,10 +85,11 @@ pub struct Pair {
 
 impl Pair {
     /// Makes the network and the files. The calling thread moves to the outside, and must live as long as the pair.
+    /// `asks_prometheus` gives the routers the key `prometheus`, as `setup` does.
     ///
     /// # Errors
     /// When this is not root.
-    pub fn new() -> Result<Pair> {
+    pub fn new(asks_prometheus: bool) -> Result<Pair> {
         let (folder, outside) = (temporary()?, Namespaces::new("outside")?);
         let machine = |name: &str| {
             let (namespaces, folder) = (Namespaces::new(name)?, folder.path().join(name));
@@ -112,7 +113,7 @@ impl Pair {
         Namespaces::enter_network(outside.pid())?;
         let (phone, pools) = (Peer::start_at((PHONE, 0).into(), Limits::documented())?, Pools::serve(EXPORTER)?);
         for (index, machine) in machines.iter().enumerate() {
-            files::write(&machine.folder, index, &phone)?;
+            files::write(&machine.folder, index, &phone, asks_prometheus)?;
         }
         Ok(Pair { phone, pools, machines, _outside: outside, _folder: folder })
     }

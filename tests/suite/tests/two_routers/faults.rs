@@ -141,7 +141,7 @@ fn mute(story: &Story, machine: usize) -> Result<()> {
 }
 
 fn with_faults(number: usize, seed: u64, faults: &[(Fault, usize)]) -> Result<Tally> {
-    let (mut story, mut dice) = (Story::begin()?, Dice::new(seed * 1000 + number as u64));
+    let (mut story, mut dice) = (Story::begin(number.is_multiple_of(2))?, Dice::new(seed * 1000 + number as u64));
     mute(&story, number % 2)?;
     // These stand to the end.
     story.break_pool(false, None);
@@ -163,7 +163,7 @@ fn with_faults(number: usize, seed: u64, faults: &[(Fault, usize)]) -> Result<Ta
 #[test]
 #[ignore = "needs root, Prometheus and Alertmanager"]
 fn a_reaction_acts_once_a_reboot_rings_nobody_and_a_return_reopens_nothing() -> Result<()> {
-    let mut story = Story::begin()?;
+    let mut story = Story::begin(true)?;
     let [muted, first, second] = [(); 3].map(|()| story.break_pool(false, None));
     story.pass(45);
     let (message, alertmanager) =
@@ -195,7 +195,7 @@ fn a_reaction_acts_once_a_reboot_rings_nobody_and_a_return_reopens_nothing() -> 
 #[test]
 #[ignore = "needs root, Prometheus and Alertmanager"]
 fn without_a_fault_each_alert_rings_once() -> Result<()> {
-    let mut story = Story::begin()?;
+    let mut story = Story::begin(true)?;
     for number in 0..100 {
         story.break_pool(number % 2 == 0, None);
         story.pass(if number < 50 { 0 } else { 3 });

@@ -76,8 +76,8 @@ fn ends<'a>(messages: &'a [Message], pool: &str) -> Vec<&'a Version> {
 
 impl Story {
     /// Starts all programs, and waits until the cluster has settled and the routers are no longer new.
-    pub(super) fn begin() -> Result<Story> {
-        let pair = Pair::new()?;
+    pub(super) fn begin(asks_prometheus: bool) -> Result<Story> {
+        let pair = Pair::new(asks_prometheus)?;
         let (started, tally) = (Instant::now(), Tally::default());
         let mut story = Story { pair, tally, started, troubles: Vec::new(), diary: Vec::new() };
         for part in Part::ALL {
