@@ -8,7 +8,7 @@ from pathlib import Path
 from lib.results import measured, publish
 
 PROGRAMS = Path(__file__).resolve().parent.parent / "dist/x86_64-unknown-linux-musl"
-SECTIONS = {"code": ".text", "constants": ".rodata", "unwind tables": ".eh_frame"}
+SECTIONS = {"code": ".text", "constants": ".rodata"}
 EXPORTER_BUDGET_MB = 10
 
 
@@ -21,5 +21,5 @@ def row(name: str, budget: int | None) -> str:
 
 
 if __name__ == "__main__":
-    head = f"{measured()}, for amd64.\n\n| | file | {' | '.join(SECTIONS)} | budget |\n|---|---|---|---|---|---|\n"
+    head = f"{measured()}, for amd64.\n\n| | file | {' | '.join(SECTIONS)} | budget |\n|---|---|---|---|---|\n"
     publish("size", head + row("gjallarhorn-exporter", EXPORTER_BUDGET_MB) + row("gjallarhorn-router", None))

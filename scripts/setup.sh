@@ -15,6 +15,7 @@
 #   fuzz    the C++ compiler for libFuzzer
 #   package Python, to download the C compiler and linker for static builds into the cache
 #   emulator  QEMU's user emulation, to run the static programs of the other architecture
+#   x86_64-*, aarch64-*  `strip` for a target of Rust
 #   prove   lintian, git, curl, nftables
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
@@ -50,6 +51,8 @@ needs() {
         'qemu-aarch64-static qemu-user-static'
       ;;
     emulator) echo 'qemu-aarch64-static qemu-user-static' ;;
+    x86_64-*) echo 'x86_64-linux-gnu-strip binutils-x86-64-linux-gnu' ;;
+    aarch64-*) echo 'aarch64-linux-gnu-strip binutils-aarch64-linux-gnu' ;;
     fuzz) echo 'g++ g++' ;;
     package)
       printf '%s\n' 'python3 python3' '/usr/share/doc/python3-venv python3-venv' 'dpkg-deb dpkg'

@@ -32,7 +32,8 @@ build() { # TARGET
   # One call, so that both programs get the same features of the crates that they share, and these are compiled once.
   PATH=$zig/bin:$PATH cargo zigbuild --locked --release --target "$target" -p gjallarhorn-exporter -p gjallarhorn-router
   for program in gjallarhorn-exporter gjallarhorn-router; do
-    cp "target/$target/release/$program" "dist/$target/$program"
+    # The compiler still writes unwind tables for the standard library's generic functions: a tenth of the file.
+    "${target%%-*}-linux-gnu-strip" -R .eh_frame -R .eh_frame_hdr -o "dist/$target/$program" "target/$target/release/$program"
     is_static "dist/$target/$program"
     printf '%-30s %-22s %10d bytes\n' "$target" "$program" "$(stat -c %s "dist/$target/$program")"
   done
@@ -50,6 +51,7 @@ sys.exit(3 in kinds)  # PT_INTERP
 PYTHON
 }
 
+scripts/setup.sh "${targets[@]}"
 tools
 targets_of_rust "${targets[@]}"
 for target in "${targets[@]}"; do build "$target"; done
