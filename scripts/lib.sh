@@ -8,6 +8,8 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 cd "$root"
 : "${GJALLARHORN_CACHE:=$HOME/.cache/gjallarhorn}"
 export GJALLARHORN_CACHE
+# The data for incremental compilation makes the first build slower, and takes gigabytes.
+export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
 
 say() { printf '%s\n' "$@" >&2; }
 fail() { say "$1"; exit "${2:-1}"; }

@@ -5,4 +5,21 @@
 scripts/setup.sh build
 # The longest tests wait for the rate limits of the fake Discord.
 export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) + 2))}
-cargo test --locked --workspace --no-fail-fast
+output=$(mktemp -d)
+trap 'rm -rf "$output"' EXIT
+
+tests() { cargo test --locked --workspace --no-fail-fast "$@"; }
+
+tests --no-run
+# Cargo runs one test program after the other. That of the suite, `main`, mostly waits, so all others run beside it.
+tests --test 'm*' >"$output/suite" 2>&1 &
+suite=$!
+tests --test '[!m]*' >"$output/others" 2>&1 &
+others=$!
+status=0
+tests --lib --bins || status=1
+tests --doc || status=1
+wait $others || status=1
+wait $suite || status=1
+cat "$output/others" "$output/suite"
+[ $status = 0 ] || fail "Some tests have failed."
