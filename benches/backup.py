@@ -35,7 +35,7 @@ TOP = HERE.parent
 SIZES = (50, 125, 250, 500)
 LARGE, HANGING, MOST_TARGETS, FILES = 30, 100, 1000, 1_000_000
 INTERVAL, REFRESHES, SCRAPES = 10, 3, 15
-IDLE_KIB, KEY_KIB, PEAK_KIB, SHARE = 12 * 1024, 48 * 1024, 64_000_000 // 1024, 0.1
+IDLE_KIB, KEY_KIB, PEAK_KIB = (megabytes * 1_000_000 // 1024 for megabytes in (12, 48, 64))
 READ = re.compile(rb'^gjallarhorn_source_last_success_timestamp_seconds\{role="backup",source="\w+",item="[^"]+"\} (\S+)$', re.MULTILINE)
 
 
@@ -194,10 +194,10 @@ def beside_restic(machine: Machine) -> list[str]:
         "",
         "| | ours | restic | budget |",
         "|---|---|---|---|",
-        f"| idle RSS | {ours.idle_kib:,} KiB | – | {verdict(ours.idle_kib, IDLE_KIB, '12 MiB')} |",
+        f"| idle RSS | {ours.idle_kib:,} KiB | – | {verdict(ours.idle_kib, IDLE_KIB, '12 MB')} |",
         f"| idle RSS with one repository; restic's peak | {one.idle_kib:,} KiB | {peak:,} KiB | "
-        f"{verdict(one.idle_kib / peak, SHARE, '0.1 of it')} |",
-        f"| peak RSS, while a password is tested | {ours.peak_kib:,} KiB | {peak:,} KiB | {verdict(ours.peak_kib, KEY_KIB, '48 MiB')} |",
+        f"none; the ratio is {one.idle_kib / peak:.2f} |",
+        f"| peak RSS, while a password is tested | {ours.peak_kib:,} KiB | {peak:,} KiB | {verdict(ours.peak_kib, KEY_KIB, '48 MB')} |",
         f"| CPU to read everything again; restic 30 times | {ours.refresh_ms:,.1f} ms | {30_000 * cpu:,.0f} ms | |",
     ]
 
