@@ -213,7 +213,7 @@ needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi:
 # Everything that has no step of its own, so that no ignored test is left out.
 step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
   'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
-  GJALLARHORN_PEERS=newest
+  GJALLARHORN_PEERS=newest AT_ONCE=4
 step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
 needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
