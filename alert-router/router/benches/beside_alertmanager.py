@@ -52,7 +52,7 @@ def bench(program: str) -> dict:
     with tempfile.TemporaryDirectory() as folder:
         router_port, port = free_port(), free_port()
         config, peer = Path(folder) / "router.yaml", Path(folder) / "alertmanager.yml"
-        config.write_text(f'listen: ["127.0.0.1:{router_port}"]\nstate_dir: {folder}/state\n')
+        config.write_text(f'listen: ["127.0.0.1:{router_port}"]\nstate_dir: {folder}/state\ntiming: {{quiet_hours: off}}\n')
         peer.write_text(CONFIG.format(port=router_port))
         router = subprocess.Popen([program, "--config", str(config), "--log.level", "error"])
         alertmanager = subprocess.Popen(

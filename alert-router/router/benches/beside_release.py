@@ -71,7 +71,7 @@ def send(port: int, requests: list[bytes], connections: int) -> list[float]:
 def run(program: str, requests: list[bytes], connections: int) -> dict[str, float]:
     with tempfile.TemporaryDirectory() as folder:
         port, config = free_port(), Path(folder) / "router.yaml"
-        config.write_text(f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\n')
+        config.write_text(f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\ntiming: {{quiet_hours: off}}\n')
         running = subprocess.Popen([program, "--config", str(config), "--log.level", "error"])
         try:
             wait_for("the program", lambda: listens(port))

@@ -38,7 +38,8 @@ async def post(connection, content: bytes) -> None:
 async def bench(program: str, ended: int) -> dict:
     with tempfile.TemporaryDirectory() as folder:
         port, config = free_port(), Path(folder) / "router.yaml"
-        config.write_text(f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\nendpoint: {{max_body: 64MiB}}\n')
+        config.write_text(
+            f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\ntiming: {{quiet_hours: off}}\nendpoint: {{max_body: 64MiB}}\n')
         running = subprocess.Popen([program, "--config", str(config), "--log.level", "error"])
         try:
             result, opened = {}, 0

@@ -100,7 +100,7 @@ async def sender(port: int, numbers, alerts: int, times: list, statuses: dict, p
 async def bench(program: str, webhooks: int, connections: int, alerts: int, per_second: int) -> dict:
     with tempfile.TemporaryDirectory() as folder:
         port, config = free_port(), Path(folder) / "router.yaml"
-        config.write_text(f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\n')
+        config.write_text(f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\ntiming: {{quiet_hours: off}}\n')
         running = subprocess.Popen([program, "--config", str(config), "--log.level", "warn"])
         try:
             _, writer = await connected(port)

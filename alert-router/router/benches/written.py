@@ -91,7 +91,7 @@ def bench(program: str, webhooks: int, seconds: float) -> dict:
         port, config, secret = free_port(), Path(folder) / "router.yaml", Path(folder) / "webhook"
         secret.write_text(f"http://127.0.0.1:{discord.server_port}/api/webhooks/1/token")
         config.write_text(
-            f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\ntiming: {{settle: 0s}}\npreview: false\n'
+            f'listen: ["127.0.0.1:{port}"]\nstate_dir: {folder}/state\ntiming: {{settle: 0s, quiet_hours: off}}\npreview: false\n'
             f"discord: {{phone: {{webhook_url_file: {secret}, allow_http_loopback: true}}}}\n")
         running = subprocess.Popen([program, "--config", str(config), "--log.level", "warn"])
         try:
