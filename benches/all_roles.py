@@ -18,7 +18,7 @@ from pathlib import Path
 
 from house import INTERVAL, SCRAPES, TOP, blackbox, machine, start
 from lib import house
-from lib.procs import get, memory
+from lib.procs import family, field, get
 from lib.results import measured, publish
 from zfs_guest import peer
 
@@ -32,21 +32,27 @@ def main() -> None:
     program = parser.parse_args().exporter
     # One after the other, because processes of the same program would share its pages.
     runs = [measure(program) for _ in range(RUNS)]
-    ours, node, probes = (statistics.median(kib) for kib in zip(*runs, strict=True))
-    ratio = ours / (node + probes)
+
+    def row(title: str, key: str, budget: float | None = None) -> str:
+        ours, node, probes = (statistics.median(kib) for kib in zip(*(run[key] for run in runs), strict=True))
+        ratio = ours / (node + probes)
+        verdict = "" if budget is None else f"≤ {budget}: {'met' if ratio <= budget else 'NOT MET'}"
+        return f"| {title} | {ours:,} KiB | {node:,} KiB | {probes:,} KiB | {ratio:.3f} | {verdict} |"
+
     lines = [
         f"{measured()}. Medians of {RUNS} runs, each after {SCRAPES} scrapes.",
         "",
         "| | ours | node_exporter | blackbox_exporter | ratio to their sum | budget |",
         "|---|---|---|---|---|---|",
-        f"| PSS, children included | {ours:,} KiB | {node:,} KiB | {probes:,} KiB | {ratio:.3f} | "
-        f"≤ {BUDGET}: {'met' if ratio <= BUDGET else 'NOT MET'} |",
+        row("PSS, children included", "Pss", BUDGET),
+        row("– of it pages of program files", "Pss_File"),
+        row("– of it heap and stacks", "Pss_Anon"),
     ]
     publish("all-roles", "\n".join(lines) + "\n")
 
 
-def measure(program: Path) -> list[int]:
-    """The PSS of the exporter, of node_exporter and of blackbox_exporter, in KiB."""
+def measure(program: Path) -> dict[str, list[int]]:
+    """For each part of the PSS, the KiB of the exporter, of node_exporter and of blackbox_exporter."""
     with tempfile.TemporaryDirectory() as directory, ExitStack() as running:
         work, probes = Path(directory), house.start(directory)
         root = work / "root"
@@ -65,7 +71,11 @@ def measure(program: Path) -> list[int]:
                 prober.request("GET", f"/probe?module=web&target={website}")
                 assert b"probe_ssl_earliest_cert_expiry" in prober.getresponse().read()
         assert set(re.findall(r'role="(\w+)"', page)) >= set(ROLES), page
-        return [memory(pid)["idle_pss_kib"] for pid, _ in started]
+        return {key: [family_kib(pid, key) for pid, _ in started] for key in ("Pss", "Pss_File", "Pss_Anon")}
+
+
+def family_kib(pid: int, key: str) -> int:
+    return sum(field(Path(f"/proc/{member}/smaps_rollup").read_text(), key) for member in family(pid))
 
 
 if __name__ == "__main__":
