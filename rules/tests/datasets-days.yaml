@@ -72,10 +72,14 @@ tests:
           - {labels: '{pool="quiet-day"}', value: 1}
           - {labels: '{pool="freed"}', value: 1}
       # The hours of the last five days in which it fired.
-      - expr: sum by (pool) (sum_over_time(ALERTS{alertname="ZfsPoolFillingUp",alertstate="firing"}[119h30m]))
+      - expr: sum by (pool) (sum_over_time(ALERTS{alertname="ZfsPoolFillingUp",alertstate="firing",pool!="freed"}[119h30m]))
         eval_time: 239h
         exp_samples:
           - {labels: '{pool="steady"}', value: 120}
           - {labels: '{pool="nightly-and-steady"}', value: 120}
           - {labels: '{pool="quiet-day"}', value: 120}
-          - {labels: '{pool="freed"}', value: 54}
+      # 54 hours, or 53 with Prometheus 3, whose ranges leave out their first moment.
+      - expr: sum(round(sum_over_time(ALERTS{alertname="ZfsPoolFillingUp",alertstate="firing",pool="freed"}[119h30m]), 2))
+        eval_time: 239h
+        exp_samples:
+          - {labels: '{}', value: 54}
