@@ -42,16 +42,15 @@ fn the_router_is_upgraded_during_an_incident() -> Result<()> {
 fn the_recorded_interface_is_that_of_the_release() -> Result<()> {
     for release in RELEASES.into_iter().filter(is_selected) {
         let (sources, file) = (built(release)?, recording(release, "interface.txt"));
-        let listed = Vec::from_iter(interface::list(&sources.join("bin"), &sources, release, false)?).join("\n") + "\n";
+        let listed = interface::list(&sources.join("bin"), &sources, release, false)?;
         if !file.exists() {
             state::record(&sources.join("bin").join(EXPORTER), release)?;
             fs::copy(
                 sources.join("alert-router/router/router.example.yaml"),
                 recording(release, "router.example.yaml"),
             )?;
-            fs::write(&file, &listed)?;
         }
-        assert!(tree::read(&file)? == listed, "{} was changed", file.display());
+        ensure_recorded(release, "interface.txt", &listed)?;
     }
     Ok(())
 }
