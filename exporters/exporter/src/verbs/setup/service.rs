@@ -8,7 +8,7 @@ use anyhow::{Context as _, anyhow, bail};
 use gjallarhorn_service::bounded;
 use gjallarhorn_setup::system::{self, systemctl};
 
-use super::super::running;
+use super::super::running::{self, Response};
 use crate::cli::Options;
 use crate::registry::{COMBINED_PORT, Kind};
 use crate::selection::Candidate;
@@ -54,19 +54,27 @@ fn address(options: &Options) -> String {
 
 /// Which roles may read everything, and what the others may not read.
 pub(super) fn report(options: &Options, candidates: &[Candidate]) -> String {
-    let mut text = String::new();
-    for Kind { name: role, advice, .. } in candidates.iter().map(|candidate| candidate.kind) {
-        let response = running::ask(options, &address(options), &format!("/explain/{role}"));
-        let Some(response) = response.filter(|response| response.status == 200) else { continue };
-        let denied = denied(&response.body);
-        if denied.is_empty() {
-            let _ = writeln!(text, "  {role}: may read everything it needs");
-        } else {
-            let _ =
-                writeln!(text, "  {role}: may not read everything. `gjallarhorn-exporter explain {role}` says more");
-            denied.iter().for_each(|line| _ = writeln!(text, "    {line}{}", advice(line).unwrap_or_default()));
-        }
+    let ask = |kind: &Kind| running::ask(options, &address(options), &format!("/explain/{}", kind.name));
+    candidates.iter().map(|candidate| report_of(candidate, ask(candidate.kind))).collect()
+}
+
+/// The lines of one role, from the service's response to `/explain/ROLE`.
+fn report_of(candidate: &Candidate, response: Option<Response>) -> String {
+    let Kind { name: role, advice, .. } = candidate.kind;
+    let more = format!("`gjallarhorn-exporter explain {role}` says more");
+    let explanation = match response {
+        Some(Response { status: 200, body, .. }) => body,
+        // In both cases the role does not run on this host.
+        Some(Response { status: 404, .. }) => return String::new(),
+        None if !candidate.runs() => return String::new(),
+        _ => return format!("  {role}: did not answer, so its permissions were not checked. {more}\n"),
+    };
+    let denied = denied(&explanation);
+    if denied.is_empty() {
+        return format!("  {role}: may read everything it needs\n");
     }
+    let mut text = format!("  {role}: may not read everything. {more}\n");
+    denied.iter().for_each(|line| _ = writeln!(text, "    {line}{}", advice(line).unwrap_or_default()));
     text
 }
 
@@ -104,6 +112,20 @@ Its `rule_files:` need the alert rules, {rules}
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_role_that_does_not_answer_is_named_and_one_that_does_not_run_is_not() {
+        let kind = crate::registry::by_name("pi").unwrap();
+        let pi = &Candidate { kind, found: Ok(String::new()), expected: false };
+        let report = |status: Option<u16>| {
+            report_of(pi, status.map(|status| Response { address: String::new(), status, body: String::new() }))
+        };
+        assert_eq!(report(Some(200)), "  pi: may read everything it needs\n");
+        assert_eq!(report(Some(404)), "");
+        for status in [Some(503), None] {
+            assert!(report(status).starts_with("  pi: did not answer"), "{status:?}");
+        }
+    }
 
     #[test]
     fn missing_rights_are_found_in_an_explanation() {
