@@ -212,9 +212,10 @@ needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' o
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out.
 step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
-  'not test(/^(kubernetes|charts|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
+  'not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
   GJALLARHORN_PEERS=newest AT_ONCE=4
-step 'the most common troubles' tests 'test(/^(troubles|healthy_cluster)::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)'
+step 'the most common troubles' tests 'test(/^troubles::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)' AT_ONCE=3
+step 'a fortnight of a healthy cluster' tests 'test(/^healthy_cluster::/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
 needs=GJALLARHORN_SEALED_SECRETS step 'a secret that cannot be decrypted' tests 'test(/^troubles::cluster::a_secret/)'
 needs=GJALLARHORN_ADDON_RULES step "sick nodes beside the rules of MicroK8s' addon" tests 'test(/^sick_node::/)'

@@ -7,8 +7,8 @@ use gjallarhorn_rig::chain::peer;
 use gjallarhorn_rig::place::{checkout, temporary};
 use gjallarhorn_suite::healthy_cluster;
 
-/// Ten thousand evaluations of all rules, on a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(3600);
+/// Ten thousand evaluations of all rules take about an hour of CPU time.
+const TIMEOUT: Duration = Duration::from_secs(7000);
 
 #[test]
 #[ignore = "needs promtool"]
