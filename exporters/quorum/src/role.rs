@@ -51,9 +51,10 @@ pub const EXPORTERS_POLL: &str = "exporters";
 /// The poll that asks the API servers of Kubernetes.
 pub const KUBERNETES_POLL: &str = "kubernetes";
 
-/// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. A member that hangs takes
-/// two, an exporter that probes it before it reports takes four, and a round that is already running comes on top.
-const SAFE_TO_STOP_DEADLINES: u32 = 7;
+/// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. A requested round waits
+/// four for an exporter that does not answer. Such a round may just have begun for an earlier request, so the time must
+/// be enough for two.
+const SAFE_TO_STOP_DEADLINES: u32 = 9;
 /// How long another exporter's request waits for a new round of probes, as a multiple of `deadline`. That exporter
 /// gives up after four.
 const PROBE_DEADLINES: u32 = 3;

@@ -16,7 +16,7 @@ use crate::assembly;
 use crate::cli::Options;
 use crate::registry::{COMBINED_PORT, ROLES};
 
-/// The longest answer is that of `safe-to-stop`, which takes up to seven seconds if a node hangs.
+/// The longest answer is that of `safe-to-stop`, which takes up to nine seconds if a node hangs.
 const DEADLINE: Duration = Duration::from_secs(10);
 /// The largest answer in bytes.
 const LIMIT: usize = 16 * 1024 * 1024;
