@@ -2,6 +2,7 @@
 # prove.sh: the long tests, with the newest Prometheus and Alertmanager, new recordings of every pool state on both
 # OpenZFS versions, and more cases for each property test. All steps take many hours on two cores. `make prove STEPS=REGEX` only
 # runs the steps whose names match. Each step is listed as passed, failed, or not run and why; benches/results/prove.md has its last run.
+# Do not run two steps at the same time: the hosts of a test share this kernel, and report the damaged file systems of another test.
 # shellcheck source=scripts/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 export CARGO_TERM_COLOR=never
