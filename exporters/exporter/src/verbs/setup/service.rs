@@ -111,6 +111,8 @@ Its `rule_files:` need the alert rules, {rules}
 
 #[cfg(test)]
 mod tests {
+    use gjallarhorn_service::{Failure, FailureKind};
+
     use super::*;
 
     #[test]
@@ -125,6 +127,8 @@ mod tests {
         for status in [Some(503), None] {
             assert!(report(status).starts_with("  pi: did not answer"), "{status:?}");
         }
+        let absent = Failure::new(FailureKind::Absent, "find", "a Raspberry Pi");
+        assert_eq!(report_of(&Candidate { kind, found: Err(absent), expected: false }, None), "");
     }
 
     #[test]
