@@ -78,7 +78,7 @@ tests:
           - {labels: '{pool="steady"}', value: 120}
           - {labels: '{pool="nightly-and-steady"}', value: 120}
           - {labels: '{pool="quiet-day"}', value: 120}
-      # 54 hours, or 53 with Prometheus 3, whose ranges leave out their first moment.
+      # It fires for 54 hours with Prometheus 2, and for 53 with Prometheus 3. Both are rounded to 54.
       - expr: sum(round(sum_over_time(ALERTS{alertname="ZfsPoolFillingUp",alertstate="firing",pool="freed"}[119h30m]), 2))
         eval_time: 239h
         exp_samples:

@@ -51,9 +51,9 @@ pub const EXPORTERS_POLL: &str = "exporters";
 /// The poll that asks the API servers of Kubernetes.
 pub const KUBERNETES_POLL: &str = "kubernetes";
 
-/// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. A requested round waits
-/// four for an exporter that does not answer. Such a round may just have begun for an earlier request, so the time must
-/// be enough for two.
+/// How long `safe-to-stop` waits for a new round of every poll, as a multiple of `deadline`. If an exporter does
+/// not answer, a requested round takes four deadlines. One such round may have just begun for an earlier request, so the
+/// time must be enough for two rounds.
 const SAFE_TO_STOP_DEADLINES: u32 = 9;
 /// How long another exporter's request waits for a new round of probes, as a multiple of `deadline`. That exporter
 /// gives up after four.
