@@ -75,7 +75,7 @@ impl World {
     /// # Errors
     /// When it does not come; what came instead and the router's log are in the error.
     pub fn phone(&self, what: &str, wanted: impl Fn(&Message) -> bool) -> Result<Message> {
-        self.discord.wait_for_message(what, TOLD, wanted).map_err(|error| error.context(self.router.log()))
+        self.discord.wait_for_message(what, TOLD, wanted).map_err(|error| self.explained(error))
     }
 
     /// Waits for a mail.
@@ -83,6 +83,10 @@ impl World {
     /// # Errors
     /// When it does not come; what came instead and the router's log are in the error.
     pub fn letter(&self, what: &str, wanted: impl Fn(&Mail) -> bool) -> Result<Mail> {
-        self.mail.wait_for_mail(what, TOLD, wanted).map_err(|error| error.context(self.router.log()))
+        self.mail.wait_for_mail(what, TOLD, wanted).map_err(|error| self.explained(error))
+    }
+
+    fn explained(&self, error: anyhow::Error) -> anyhow::Error {
+        error.context(self.prometheus.scrapes()).context(self.router.log())
     }
 }

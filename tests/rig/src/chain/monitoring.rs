@@ -116,10 +116,18 @@ impl Pace {
             _ => 5,
         }
     }
+
+    /// The seconds between two scrapes, and between two evaluations of the rules. A scrape fails if it takes longer than its
+    /// interval, and an emulated machine needs seconds for a page. So the intervals are short only if the rules need that.
+    fn intervals(self) -> (u64, u64) {
+        match self {
+            Pace::Shipped => (6, 3),
+            Pace::Hasty(_) | Pace::InOrder => (2, 1),
+        }
+    }
 }
 
-/// A running Prometheus with the rules that ship, looking every two seconds: on a busy machine a page may need more than one,
-/// and a scrape that fails takes the numbers out of a line that is made just then.
+/// A running Prometheus with the rules that ship.
 #[derive(Debug)]
 pub struct Prometheus {
     /// Its port on loopback.
@@ -135,7 +143,7 @@ impl Prometheus {
     /// When the program does not get ready.
     pub fn start(exporters: &[(u16, String)], pace: Pace, chain: Option<(&Router, &Alertmanager)>) -> Result<Self> {
         let folder = temporary()?;
-        let text = configuration(exporters, &rules(pace, folder.path())?, chain);
+        let text = configuration(exporters, pace, &rules(pace, folder.path())?, chain);
         Self::run(folder, &text)
     }
 
@@ -197,6 +205,16 @@ impl Prometheus {
     /// When it does not answer or the answer is none.
     pub fn value(&self, query: &str) -> Result<Option<f64>> {
         Ok(self.query(query)?[0]["value"][1].as_str().and_then(|value| value.parse().ok()))
+    }
+
+    /// How the scrapes went. An alert whose scrapes fail has no numbers in its text.
+    pub(super) fn scrapes(&self) -> String {
+        let [succeeded, longest] = ["min(avg_over_time(up[1h]))", "max(max_over_time(scrape_duration_seconds[1h]))"]
+            .map(|query| self.value(query).ok().flatten().unwrap_or(f64::NAN));
+        format!(
+            "{:.0} % of the scrapes of the worst target succeeded, and the longest took {longest:.1} s",
+            100.0 * succeeded
+        )
     }
 
     fn query(&self, query: &str) -> Result<serde_json::Value> {
@@ -281,9 +299,15 @@ fn hastened(line: &str, pace: Pace) -> String {
     line + "\n"
 }
 
-fn configuration(exporters: &[(u16, String)], rules: &[PathBuf], chain: Option<(&Router, &Alertmanager)>) -> String {
+fn configuration(
+    exporters: &[(u16, String)],
+    pace: Pace,
+    rules: &[PathBuf],
+    chain: Option<(&Router, &Alertmanager)>,
+) -> String {
+    let (scrape, evaluation) = pace.intervals();
     let mut text = format!(
-        "global: {{scrape_interval: 2s, scrape_timeout: 2s, evaluation_interval: 1s}}
+        "global: {{scrape_interval: {scrape}s, scrape_timeout: {scrape}s, evaluation_interval: {evaluation}s}}
 rule_files: {rules:?}
 scrape_configs:
   - job_name: gjallarhorn-exporter
