@@ -228,6 +228,14 @@ impl Readings {
         self.members = status.view.members.iter().map(|member| member.address.clone()).collect();
     }
 
+    /// Notes that a node has answered again, in the round that began at `now`. If another member hangs, that round ends
+    /// only seconds later, and an exporter that asked for new probes does not wait so long.
+    pub(crate) fn note_answer(&mut self, address: &str, now: Timestamp) {
+        if let Some(answered) = self.last_answers.get_mut(address) {
+            *answered = now;
+        }
+    }
+
     /// Notes whether this node's disk is full.
     fn update_disk_full(&mut self, now: Timestamp, input: &Input, status: &ClusterStatus) {
         let Some(own) = self.own_address() else { return };

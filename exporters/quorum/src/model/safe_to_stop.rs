@@ -198,8 +198,13 @@ pub fn largest_connected_group(addresses: &[&str], input: &Input) -> usize {
 /// Pairs of these addresses of which the first does not reach the second.
 #[must_use]
 pub fn broken_links<'a>(addresses: &[&'a str], input: &Input) -> Vec<(&'a str, &'a str)> {
+    links(addresses).filter(|(one, other)| reaches(one, other, input) == Some(false)).collect()
+}
+
+/// Each pair of different addresses, in both directions.
+fn links<'a>(addresses: &[&'a str]) -> impl Iterator<Item = (&'a str, &'a str)> {
     let pairs = addresses.iter().flat_map(|one| addresses.iter().map(move |other| (*one, *other)));
-    pairs.filter(|(one, other)| one != other && reaches(one, other, input) == Some(false)).collect()
+    pairs.filter(|(one, other)| one != other)
 }
 
 fn is_linked(one: &str, other: &str, input: &Input) -> bool {
@@ -326,6 +331,13 @@ fn unverified_voters(member: &Member, cluster: &ClusterStatus, input: &Input) ->
     let has_no_report = |one: &&&str| input.is_etcd() && reaches(one, one, input).is_none();
     let silent: Vec<&str> = addresses.iter().filter(has_no_report).map(|one| names.name_of(one)).collect();
     reasons.extend(silent.iter().map(|node| format!("cannot see from here whom {node} reaches")));
+    if reasons.is_empty() {
+        let unknown = links(&addresses).filter(|(one, other)| reaches(one, other, input).is_none());
+        let describe = |(one, other)| {
+            format!("{} has not reported whether it reaches {}", names.name_of(one), names.name_of(other))
+        };
+        reasons.extend(unknown.map(describe));
+    }
     let hint = match any(Uncertainty::needs_other_exporters) || !silent.is_empty() {
         true => CHECK_EXPORTERS,
         // The reason itself says what to do.

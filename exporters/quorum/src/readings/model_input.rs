@@ -164,7 +164,9 @@ impl Readings {
         let store = self.store.as_ref().filter(|reading| reading.is_current(now, config.disk_interval.get()));
         let probes = self.probes.as_ref().filter(|reading| reading.is_current(now, config.interval.get()));
         let results = probes.into_iter().flat_map(|reading| &reading.value);
-        let is_valid = |result: &&ProbeResult| !fresh || result.outcome.is_err() || now.since(result.probed).is_zero();
+        let has_just_answered =
+            |address: &str| self.last_answers.get(address).is_some_and(|at| now.since(*at).is_zero());
+        let is_valid = |result: &&ProbeResult| !fresh || result.outcome.is_err() || has_just_answered(&result.address);
         let host = self.host().cloned();
         ExporterReport {
             version: VERSION,

@@ -175,7 +175,8 @@ impl DqlitePoll {
                 break;
             }
             let is_first = probed.is_empty();
-            let results = client.probe_all(&identity, &addresses, now);
+            let answered = |address: &str| lock(&shared.readings).note_answer(address, now);
+            let results = client.probe_each(&identity, &addresses, now, &answered);
             shared.update(now, |readings| readings.add_probes(now, results, &shared.config));
             probed = addresses;
             if !is_first {

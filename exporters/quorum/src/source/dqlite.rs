@@ -152,6 +152,17 @@ impl DqliteClient {
         addresses: &BTreeSet<String>,
         now: Timestamp,
     ) -> Vec<ProbeResult> {
+        self.probe_each(identity, addresses, now, &|_| ())
+    }
+
+    /// The same, and calls `answered` with the address of a peer as soon as that peer has answered.
+    pub(crate) fn probe_each(
+        &mut self,
+        identity: &Arc<Identity>,
+        addresses: &BTreeSet<String>,
+        now: Timestamp,
+        answered: &dyn Fn(&str),
+    ) -> Vec<ProbeResult> {
         let Some(runtime) = &self.runtime else { return Vec::new() };
         let context = Arc::new(ProbeContext {
             identity: Arc::clone(identity),
@@ -168,9 +179,11 @@ impl DqliteClient {
             let mut finished = BTreeMap::new();
             while let Some(probe) = probes.join_next().await {
                 // A probe can only end without a result through a bug here. Its peer is a new one in the next round.
-                if let Ok((peer, result)) = probe {
-                    finished.insert(result.address.clone(), (peer, result));
+                let Ok((peer, result)) = probe else { continue };
+                if result.outcome.is_ok() {
+                    answered(&result.address);
                 }
+                finished.insert(result.address.clone(), (peer, result));
             }
             finished
         });

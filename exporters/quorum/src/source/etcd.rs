@@ -78,10 +78,21 @@ impl EtcdClient {
     /// The answers say nothing about the cluster: no member was ever seen, the certificates are refused, or a cluster that
     /// works cannot be reached from here.
     pub fn probe_all(&mut self, access: &Arc<Access>, now: Timestamp) -> Result<Round, Failure> {
-        let mut answers = self.ask(self.endpoints(access), access);
+        self.probe_each(access, now, &|_| ())
+    }
+
+    /// The same, and calls `answered` with the address of an endpoint as soon as that endpoint has answered.
+    pub(crate) fn probe_each(
+        &mut self,
+        access: &Arc<Access>,
+        now: Timestamp,
+        answered: &dyn Fn(&str),
+    ) -> Result<Round, Failure> {
+        let mut answers = self.ask(self.endpoints(access), access, answered);
         self.learn(&answers, access);
         let wanted = self.endpoints(access);
-        answers.extend(self.ask(wanted.iter().filter(|one| !answers.contains_key(one)).cloned().collect(), access));
+        let new = wanted.iter().filter(|one| !answers.contains_key(one)).cloned().collect();
+        answers.extend(self.ask(new, access, answered));
         self.links.retain(|endpoint, _| wanted.contains(endpoint));
         self.check_access(&answers, access)?;
         self.check_reach(&answers, now)?;
@@ -93,7 +104,7 @@ impl EtcdClient {
         started.map(|member| &member.endpoint).chain(&access.endpoints).cloned().collect()
     }
 
-    fn ask(&mut self, endpoints: BTreeSet<Endpoint>, access: &Arc<Access>) -> Answers {
+    fn ask(&mut self, endpoints: BTreeSet<Endpoint>, access: &Arc<Access>, answered: &dyn Fn(&str)) -> Answers {
         let timeouts = self.timeouts;
         let probes = endpoints.into_iter().map(|endpoint| {
             let (mut link, access) = (self.links.remove(&endpoint).unwrap_or_default(), Arc::clone(access));
@@ -102,7 +113,18 @@ impl EtcdClient {
                 (endpoint, link, answer)
             }
         });
-        let finished = self.runtime.block_on(async { probes.collect::<JoinSet<_>>().join_all().await });
+        let finished = self.runtime.block_on(async {
+            let (mut probes, mut finished) = (probes.collect::<JoinSet<_>>(), Vec::new());
+            while let Some(probe) = probes.join_next().await {
+                // A probe can only end without a result through a bug here.
+                let Ok((endpoint, link, answer)) = probe else { continue };
+                if answer.is_ok() {
+                    answered(&endpoint.address());
+                }
+                finished.push((endpoint, link, answer));
+            }
+            finished
+        });
         let keep = |(endpoint, link, answer): (Endpoint, _, _)| {
             self.links.insert(endpoint.clone(), link);
             (endpoint, answer)

@@ -80,6 +80,16 @@ fn an_alarm_names_its_member_until_the_longest_log_has_none() {
 }
 
 #[test]
+fn a_member_that_hangs_does_not_delay_the_report_about_the_others() {
+    let machine = Machine::new();
+    let role = machine.start();
+    role.run(ETCD_POLL, at(0)).unwrap();
+    let (frozen, receiver) = tokio::sync::oneshot::channel();
+    machine.state().frozen.insert(2, receiver);
+    assert_eq!(role.fresh_probes_during(ETCD_POLL, frozen, 3), [true; 3]);
+}
+
+#[test]
 fn a_silent_etcd_is_a_lost_quorum_only_if_its_members_were_ever_seen() {
     let machine = Machine::new();
     machine.state().dead = (0..4).collect();

@@ -1,12 +1,12 @@
 //! A cluster of fake nodes on this machine, with the files of its first node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::{Read as _, Write as _};
 use std::net::TcpListener;
 use std::os::unix::net::UnixListener;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, Mutex, OnceLock, mpsc};
 use std::thread;
 
 use crate::config::{Config, Exporters};
@@ -33,6 +33,8 @@ struct State {
     dead: BTreeSet<usize>,
     /// Nodes that are in no member list.
     removed: BTreeSet<usize>,
+    /// Nodes that answer their next request only when the channel is closed.
+    frozen: BTreeMap<usize, mpsc::Receiver<()>>,
 }
 
 impl State {
@@ -121,6 +123,13 @@ impl FakeCluster {
 
     pub(super) fn kill(&self, number: usize) {
         lock(&self.state).dead.insert(number);
+    }
+
+    /// The node hangs until the result is dropped.
+    pub(super) fn freeze(&self, number: usize) -> mpsc::Sender<()> {
+        let (sender, receiver) = mpsc::channel();
+        lock(&self.state).frozen.insert(number, receiver);
+        sender
     }
 
     pub(super) fn revive(&self, number: usize) {
@@ -241,6 +250,8 @@ fn node(certificate: &ClusterCertificate, state: &Arc<Mutex<State>>) -> (FakePee
     let known = Arc::clone(&number);
     let fake = FakePeer::tls(certificate.server(certificate, rustls::ALL_VERSIONS), move |mut stream, received| {
         while let Some(request) = next_request(&mut stream, received) {
+            let frozen = known.get().and_then(|number| lock(&state).frozen.remove(number));
+            let _ = frozen.map(|channel| channel.recv());
             let response = known.get().and_then(|number| lock(&state).response(*number, request));
             let Some(response) = response else { return };
             if stream.write_all(&response).is_err() {

@@ -1,12 +1,13 @@
 //! Fake members of etcd on this machine, without TLS.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 
 use gjallarhorn_client::{Bytes, HeaderMap, HeaderValue};
 use gjallarhorn_service::lock;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::runtime::Builder;
+use tokio::sync::oneshot;
 
 use crate::config::{Config, Etcd, Exporters};
 use crate::parse::etcd::tests::{encode_members, encode_status};
@@ -19,6 +20,8 @@ pub(super) struct State {
     pub(super) statuses: Vec<Status>,
     /// Members that close every connection.
     pub(super) dead: BTreeSet<usize>,
+    /// Members that answer their next request only when the channel is closed.
+    pub(super) frozen: BTreeMap<usize, oneshot::Receiver<()>>,
     /// Members that cannot confirm a read with the leader.
     pub(super) cut_off: BTreeSet<usize>,
     /// The gRPC status with which all requests are refused.
@@ -100,6 +103,10 @@ async fn serve(stream: TcpStream, number: usize, state: Arc<Mutex<State>>) -> Op
     let mut requests = Vec::new();
     loop {
         let (request, mut respond) = connection.accept().await?.ok()?;
+        let frozen = lock(&state).frozen.remove(&number);
+        if let Some(channel) = frozen {
+            let _ = channel.await;
+        }
         let (code, body) = lock(&state).response(number, request.uri().path())?;
         let mut sending = respond.send_response(http::Response::new(()), false).ok()?;
         sending.send_data(Bytes::from(body), false).ok()?;

@@ -51,6 +51,25 @@ impl TestRole {
         self.0.round(source, now)
     }
 
+    /// Runs a round in which a member hangs until `frozen` is dropped. Returns which members are up in the first report with
+    /// fresh probes that has at least `count` of them.
+    fn fresh_probes_during(&self, source: &str, frozen: impl Send, count: usize) -> Vec<bool> {
+        let shared = &self.role.shared;
+        let watch = move || loop {
+            let peers = lock(&shared.readings).report(at(3), true, &shared.config).peers;
+            if peers.len() >= count {
+                drop(frozen);
+                return peers.iter().map(|peer| peer.up).collect();
+            }
+            std::thread::yield_now();
+        };
+        std::thread::scope(|scope| {
+            let watcher = scope.spawn(watch);
+            self.run(source, at(3)).unwrap();
+            watcher.join().unwrap()
+        })
+    }
+
     /// The value of a series on the page. The labels `cluster` and `backend` are added.
     fn value(&self, now: Timestamp, series: &str) -> Option<String> {
         let page = self.page(now);

@@ -40,6 +40,7 @@ fn an_old_report_of_a_link_is_not_used() {
         role.run_all(at(0));
         let (found, sentence) = role.safe_to_stop("pi-1", at(0));
         assert_eq!(found, status, "{sentence}");
+        assert_eq!(sentence.contains("(pi-3 has not reported whether it reaches pi-2)"), status == 503, "{sentence}");
     }
 }
 
@@ -161,6 +162,14 @@ fn a_report_with_fresh_probes_has_no_old_answers() {
         report.peers.iter().map(|peer| peer.up).collect::<Vec<_>>()
     };
     assert_eq!((peers("/v1/quorum").len(), peers("/v1/quorum?anew=1")), (3, vec![false]));
+}
+
+#[test]
+fn a_member_that_hangs_does_not_delay_the_report_about_the_others() {
+    let cluster = FakeCluster::three();
+    let role = TestRole::new(&cluster, &Config { deadline: Span::seconds(10), ..config() });
+    role.run_all(at(0));
+    assert_eq!(role.fresh_probes_during(DQLITE_POLL, cluster.freeze(2), 2), [true; 2]);
 }
 
 /// The polls do not finish in time here.
