@@ -61,10 +61,10 @@ pub(super) fn run(options: &Options, paths: &Paths, flags: &SetupFlags) -> anyho
     apply::write_all(&files)?;
     steps.iter().chain([&Step::DeleteEmptyFolder(paths.root.join(drop_in::FOLDER))]).try_for_each(Step::apply)?;
     if is_done && service::is_serving(options) {
-        setup.print("\nNothing had to be changed. The service is running:\n")?;
+        setup.print("\nNothing had to be changed. The service is running.\n")?;
     } else {
         service::restart(options)?;
-        setup.print("\nThe service was restarted and is running:\n")?;
+        setup.print("\nThe service was restarted and is running.\n")?;
     }
     setup.print(&service::report(options, &candidates))?;
     if !flags.undo {
