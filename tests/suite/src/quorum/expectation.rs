@@ -38,8 +38,8 @@ enum Value {
     Is(f64),
     /// A counter with this reason that is above 0, for each affected node.
     Counted(&'static str),
-    /// There is no such sample.
-    NoSample,
+    /// Any other value, or no sample.
+    IsNot(f64),
 }
 
 impl On {
@@ -49,9 +49,9 @@ impl On {
         Expectation { on: self, family, labels, value: Value::Is(value) }
     }
 
-    /// There is no sample of this family.
-    pub(super) const fn no_sample(self, family: &'static str) -> Expectation {
-        Expectation { on: self, family, labels: &[], value: Value::NoSample }
+    /// This family has another value, or no sample.
+    pub(super) const fn not(self, family: &'static str, value: f64) -> Expectation {
+        Expectation { on: self, family, labels: &[], value: Value::IsNot(value) }
     }
 
     /// The counter of this reason is above 0 for each affected peer.
@@ -92,7 +92,7 @@ impl Expectation {
         let matches = match self.value {
             Value::Is(expected) => value == Some(expected),
             Value::Counted(_) => value.is_some_and(|count| count > 0.0),
-            Value::NoSample => value.is_none(),
+            Value::IsNot(wrong) => value != Some(wrong),
         };
         (!matches).then(|| format!("{} {labels:?} is {value:?}, not {:?}", self.family, self.value))
     }
@@ -134,9 +134,10 @@ mod tests {
 
     #[test]
     fn an_unexpected_sample_is_a_difference() {
-        let expectation = On::All.no_sample("safe");
+        let expectation = On::All.not("safe", 1.0);
         assert!(expectation.differences(&page("other 1\n"), UNAFFECTED, &[], "").is_empty());
-        assert_eq!(expectation.differences(&page("safe 0\n"), UNAFFECTED, &[], "").len(), 1);
+        assert!(expectation.differences(&page("safe 0\n"), UNAFFECTED, &[], "").is_empty());
+        assert_eq!(expectation.differences(&page("safe 1\n"), UNAFFECTED, &[], "").len(), 1);
     }
 
     #[test]

@@ -76,9 +76,9 @@ pub(super) const DISK_FULL: &[Expectation] = &[
     Affected.sample("quorum_store_writable", &[], 0.0),
 ];
 
-/// The voter answers like a healthy one, but may stay behind.
+/// The voter answers like a healthy one, but may stay behind. If it does, "cannot tell" becomes "no" after half a minute.
 pub(super) const MAY_STAY_BEHIND: &[Expectation] = &[
-    All.no_sample("quorum_safe_to_change"),
+    All.not("quorum_safe_to_change", 1.0),
     All.sample("quorum_voters_online", &[], 3.0),
     All.sample("quorum_leader_confirmed", &[], 1.0),
     Affected.sample("quorum_store_writable", &[], 1.0),

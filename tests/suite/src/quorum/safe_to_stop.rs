@@ -28,9 +28,15 @@ pub fn running_exporter(exporter: &HostExporter, node: &str, timeout: Duration) 
         let by_metric = by_metric(exporter, node).map_err(|error| last = format!("{error:#}")).ok()?;
         let (by_command, output) = by_command(exporter, node).map_err(|error| last = format!("{error:#}")).ok()?;
         last = format!("HTTP: {sentence} Metric: {by_metric:?} Command: {output}");
-        (answer == by_metric && answer == by_command && sentence == output).then_some((answer, sentence))
+        let is_same = without_age(&sentence) == without_age(&output);
+        (answer == by_metric && answer == by_command && is_same).then_some((answer, sentence))
     });
     agreed.with_context(|| format!("{} on {node}: {last}", exporter.host()))
+}
+
+/// The sentence up to the age of an approved stop. That age grows between two requests.
+fn without_age(sentence: &str) -> &str {
+    sentence.split_once("its stop was approved").map_or(sentence, |(before, _)| before)
 }
 
 /// The answer of the metric. Waits for a "yes" for up to `timeout`. Unlike a request this does not approve a stop, so

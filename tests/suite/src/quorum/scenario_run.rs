@@ -89,10 +89,11 @@ impl<'a> ScenarioRun<'a> {
             differences = self.differences(expected);
             differences.is_empty().then_some(())
         });
+        let affected = self.affected.clone();
         if reported.is_ok() && self.has_ended() {
-            (self.print)(&self.last_logs());
+            (self.print)(&self.last_logs(&affected));
         }
-        reported.with_context(|| format!("{}\n{}", differences.join("\n"), self.last_logs()))
+        reported.with_context(|| format!("{}\n{}", differences.join("\n"), self.last_logs(&affected)))
     }
 
     /// Whether the fault has ended an affected node.
@@ -102,10 +103,9 @@ impl<'a> ScenarioRun<'a> {
         self.scenario.may_die && affected.into_iter().any(has_ended)
     }
 
-    /// The last log lines of the affected nodes.
-    fn last_logs(&mut self) -> String {
-        let affected = self.affected.clone();
-        let logs = affected.into_iter().filter_map(|number| {
+    /// The last log lines of these nodes.
+    fn last_logs(&mut self, numbers: &[u8]) -> String {
+        let logs = numbers.iter().filter_map(|&number| {
             let node = self.cluster.node(number).ok()?;
             let (log, ended) = (node.log(), node.has_died());
             let last: Vec<&str> = log.lines().rev().take(20).collect();
@@ -242,7 +242,9 @@ impl<'a> ScenarioRun<'a> {
     /// Starts a node, and waits until it follows the leader and every exporter reports the expected samples again.
     fn start_again(&mut self, number: u8) -> Result<()> {
         self.cluster.node(number)?.start()?;
-        until("the state before the stop", EXPECTED_TIMEOUT, || self.follows(&self.cluster.answers().ok()?, number))?;
+        let follows = || self.follows(&self.cluster.answers().ok()?, number);
+        until("the state before the stop", EXPECTED_TIMEOUT, follows)
+            .with_context(|| format!("{:?}\n{}", self.cluster.answers(), self.last_logs(&[number])))?;
         let started = unix_now();
         self.wait_for_pages("a reading after the start", |page| {
             page.value("gjallarhorn_source_last_success_timestamp_seconds", &["quorum"])
