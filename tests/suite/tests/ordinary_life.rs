@@ -159,9 +159,13 @@ impl Life {
     fn live(&mut self, events: &[Event]) -> Result<()> {
         let played = events.iter().try_for_each(|event| self.play(event)).and_then(|()| self.finish());
         let verdict = self.history.judge(&self.house.phone.lines());
+        // The mistakes come last, since a long log is read from its end.
+        if played.is_err() || !verdict.mistakes.is_empty() {
+            println!("{}", self.house.logs());
+        }
         println!("{}", verdict.transcript);
         played?;
-        ensure!(verdict.mistakes.is_empty(), "{}\n\n{}", verdict.mistakes.join("\n"), self.house.logs());
+        ensure!(verdict.mistakes.is_empty(), "{}", verdict.mistakes.join("\n"));
         Ok(())
     }
 

@@ -65,6 +65,8 @@ impl Phone {
         lines.retain(|line| !line.first.contains("not scrubbed for"));
         // A container has the clock of the machine that runs the test.
         lines.retain(|line| !line.first.contains("clock is not synchronised"));
+        // It also sees the file system that another test damages on that machine.
+        lines.retain(|line| !(line.first.contains("pi-1: disk loop") && line.first.contains("has errors")));
         lines.sort_by_key(|line| line.at);
         lines
     }
