@@ -104,7 +104,7 @@ properties() {
 # Records the pool states on SUITE again and reads each of them. No source may be malformed or have an unknown layout. Restores the
 # recordings in the repository afterwards, because the golden pages belong to them.
 states() { # SUITE
-  git diff --quiet -- common/zfs/fixtures || { say "common/zfs/fixtures has changes that are not committed"; return 1; }
+  [ -z "$(git status --porcelain -- common/zfs/fixtures)" ] || { say "common/zfs/fixtures has changes that are not committed"; return 1; }
   local status=0 state page
   tests/rig/zfs/record.sh "$1" || status=1
   for state in common/zfs/fixtures/*/*/; do
@@ -114,7 +114,7 @@ states() { # SUITE
       status=1
     fi
   done
-  git checkout -q -- common/zfs/fixtures || status=1
+  git checkout -q -- common/zfs/fixtures && git clean -qfd -- common/zfs/fixtures || status=1
   return $status
 }
 
