@@ -34,6 +34,21 @@ fn hosts_and_settings_are_changed_later() -> Result<()> {
     a_failed_reload_is_named(&home)
 }
 
+/// For some seconds after a reload, Prometheus knows no Alertmanager. Here the test alert ends in those seconds.
+#[test]
+#[ignore = "needs root and `make package`"]
+fn the_end_of_the_test_alert_is_told_after_a_slow_reload() -> Result<()> {
+    const SLOW: &str = "rule=/var/lib/gjallarhorn-rules/setup-test.yaml
+        until [ -e $rule ]; do sleep 1; done; pid=$(systemctl show --property=MainPID --value prometheus)
+        until grep -q healthy $rule; do :; done; kill -STOP $pid; sleep 7.5; kill -CONT $pid; touch /root/was-slow";
+    let home = Home::boot("trixie", 4)?;
+    home.first().shell(&format!("echo '{SLOW}' >slow; systemd-run bash /root/slow"))?;
+    let screen = installed::follow_the_readme(&home.hosts, &home.discord.url())?;
+    home.first().shell("test -e was-slow")?;
+    ensure!(screen.contains("5/5 it has ended, and"), "it did not see the end");
+    Ok(())
+}
+
 /// A socket unit holds the port, as Cockpit's does.
 #[test]
 #[ignore = "needs root and `make package`"]

@@ -27,8 +27,8 @@ const LIFETIME: u64 = 600;
 const AFTER_RELOAD: u64 = 8;
 /// The longest wait for one step, in seconds.
 const STEP: u64 = 150;
-/// The longest wait for its end, which another route than ours may send much later.
-const END: u64 = 75;
+/// The longest wait for its end, which Prometheus may have to repeat. Another route than ours may send it much later.
+const END: u64 = 90;
 
 fn path() -> PathBuf {
     Path::new(FOLDER).join("setup-test.yaml")
@@ -62,12 +62,12 @@ impl<'a> Test<'a> {
         // The alert of a rule that is removed would expire, and look like one without data.
         let ended =
             test.fire_until(now() + AFTER_RELOAD, "healthy").map(|()| until(STEP, || (!test.fires()).then_some(())));
+        // The rule stays until the end is told. After a slow reload the end is lost, and Prometheus repeats it only while it has the rule.
+        let told = arrived.as_ref().ok().filter(|_| ended.is_ok()).and_then(|sent| test.wait_for_end(*sent));
         let removed = disk::remove(&path()).and_then(|()| prometheus.reload());
         let sent = arrived?;
         ended.and(removed)?;
-        // So that nothing follows once `setup` has ended.
-        let is_told = |episode: &Episode| episode.ended_ms.is_some() && episode.messages.len() >= 2 * sent;
-        print(match until(END, || test.episode().filter(is_told)) {
+        print(match told {
             Some(_) if sent == 0 => "  5/5 it has ended\n",
             Some(_) => "  5/5 it has ended, and a ✅ says so\n",
             None => "  5/5 it has ended. A ✅ will say so within some minutes\n",
@@ -191,6 +191,12 @@ groups:
         let targets: Vec<&str> = messages.iter().filter_map(|message| message.text.split(':').next()).collect();
         print(&format!("  4/5 delivered to {}\n", targets.join(", ")));
         Ok(messages.len())
+    }
+
+    /// Waits until each of the `sent` messages has its end, so that nothing follows once `setup` has ended.
+    fn wait_for_end(&self, sent: usize) -> Option<Episode> {
+        let is_told = |episode: &Episode| episode.ended_ms.is_some() && episode.messages.len() >= 2 * sent;
+        until(END, || self.episode().filter(is_told))
     }
 
     fn episode(&self) -> Option<Episode> {
