@@ -242,7 +242,14 @@ impl<'a> ScenarioRun<'a> {
     /// Starts a node, and waits until it follows the leader and every exporter reports the expected samples again.
     fn start_again(&mut self, number: u8) -> Result<()> {
         self.cluster.node(number)?.start()?;
-        let follows = || self.follows(&self.cluster.answers().ok()?, number);
+        let follows = || {
+            // libdqlite 1.11.1 can fail an assertion while it catches up. MicroK8s then starts it again.
+            if self.cluster.node(number).ok()?.has_died() {
+                (self.print)(&self.last_logs(&[number]));
+                self.cluster.node(number).ok()?.start().ok()?;
+            }
+            self.follows(&self.cluster.answers().ok()?, number)
+        };
         until("the state before the stop", EXPECTED_TIMEOUT, follows)
             .with_context(|| format!("{:?}\n{}", self.cluster.answers(), self.last_logs(&[number])))?;
         let started = unix_now();
