@@ -1,5 +1,7 @@
 //! Finds the alert rules that use the metrics of a role. The rule files are included in the binary.
 
+use std::sync::LazyLock;
+
 use gjallarhorn_metrics::Definition;
 use gjallarhorn_service::config;
 use serde::Deserialize;
@@ -46,14 +48,20 @@ struct Labels {
     severity: String,
 }
 
+/// All rules, each with only the part of its expression that finds the fault. Parsing them takes seconds on a slow host, so it is done
+/// once, at the first use.
+static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
+    let files = rules().filter_map(|text| config::parse::<File>("rules", text).ok());
+    let all = files.flat_map(|file| file.groups).flat_map(|group| group.rules);
+    all.map(|rule| Rule { expr: fault(&rule.expr).to_owned(), ..rule }).collect()
+});
+
 /// The alerts whose expression uses a metric of one of `tables`, in the order of the rule files.
 pub(crate) fn of(tables: &[&[&Definition]]) -> Vec<Alert> {
     let mut names: Vec<&str> = tables.iter().flat_map(|table| table.iter().map(|family| family.name)).collect();
-    let files = rules().filter_map(|text| config::parse::<File>("rules", text).ok());
-    let rules: Vec<Rule> = files.flat_map(|file| file.groups).flat_map(|group| group.rules).collect();
     let mut alerts: Vec<Alert> = Vec::new();
-    for rule in &rules {
-        if !words(fault(&rule.expr)).any(|word| names.contains(&word)) {
+    for rule in RULES.iter() {
+        if !words(&rule.expr).any(|word| names.contains(&word)) {
             continue;
         }
         if rule.record.starts_with("gjallarhorn:term:") {
