@@ -39,6 +39,15 @@ pub fn play(scenario: &Scenario, print: Print<'_>) -> Outcome {
 
 fn run(scenario: &Scenario, print: Print<'_>, outcome: &mut Outcome) -> Result<()> {
     let mut run = ScenarioRun::start(scenario, print)?;
+    let result = steps(&mut run, scenario, print, outcome);
+    match run.broken_node() {
+        // The expected state cannot come, so the exporters must report the state that has come.
+        Some(number) if result.is_err() => run.wait_until_reported_down(number),
+        _ => result,
+    }
+}
+
+fn steps(run: &mut ScenarioRun<'_>, scenario: &Scenario, print: Print<'_>, outcome: &mut Outcome) -> Result<()> {
     let mut began = Instant::now();
     run.cause_fault()?;
     run.wait_for_expected()?;

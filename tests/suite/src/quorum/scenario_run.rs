@@ -96,6 +96,21 @@ impl<'a> ScenarioRun<'a> {
         reported.with_context(|| format!("{}\n{}", differences.join("\n"), self.last_logs(&affected)))
     }
 
+    /// The node that cannot run any more: after a full disk, libdqlite 1.11.1 may fail an assertion at every start.
+    pub(super) fn broken_node(&mut self) -> Option<u8> {
+        self.stop_order().into_iter().find(|number| {
+            let Ok(node) = self.cluster.node(*number) else { return false };
+            node.has_died() && node.log().contains("maybeCheckpoint: Assertion")
+        })
+    }
+
+    /// Waits until every exporter reports that this node is down.
+    pub(super) fn wait_until_reported_down(&mut self, number: u8) -> Result<()> {
+        (self.print)(&self.last_logs(&[number]));
+        (self.affected, self.expected, self.leader) = (vec![number], NODE_ENDED, self.cluster.leader()?);
+        self.wait_for_expected()
+    }
+
     /// Whether the fault has ended an affected node.
     fn has_ended(&mut self) -> bool {
         let affected = self.affected.clone();
@@ -242,14 +257,7 @@ impl<'a> ScenarioRun<'a> {
     /// Starts a node, and waits until it follows the leader and every exporter reports the expected samples again.
     fn start_again(&mut self, number: u8) -> Result<()> {
         self.cluster.node(number)?.start()?;
-        let follows = || {
-            // libdqlite 1.11.1 can fail an assertion while it catches up. MicroK8s then starts it again.
-            if self.cluster.node(number).ok()?.has_died() {
-                (self.print)(&self.last_logs(&[number]));
-                self.cluster.node(number).ok()?.start().ok()?;
-            }
-            self.follows(&self.cluster.answers().ok()?, number)
-        };
+        let follows = || self.follows(&self.cluster.answers().ok()?, number);
         until("the state before the stop", EXPECTED_TIMEOUT, follows)
             .with_context(|| format!("{:?}\n{}", self.cluster.answers(), self.last_logs(&[number])))?;
         let started = unix_now();
