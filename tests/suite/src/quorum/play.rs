@@ -40,11 +40,11 @@ pub fn play(scenario: &Scenario, print: Print<'_>) -> Outcome {
 fn run(scenario: &Scenario, print: Print<'_>, outcome: &mut Outcome) -> Result<()> {
     let mut run = ScenarioRun::start(scenario, print)?;
     let result = steps(&mut run, scenario, print, outcome);
-    match run.broken_node() {
-        // The expected state cannot come, so the exporters must report the state that has come.
-        Some(number) if result.is_err() => run.wait_until_reported_down(number),
-        _ => result,
-    }
+    let Err(error) = result else { return Ok(()) };
+    let Some(number) = run.broken_node() else { return Err(error) };
+    // The expected state needs this node, so the exporters can only be checked for reporting it as down.
+    print(&format!("{}: dqlite has crashed, so the remaining steps are skipped after: {error:#}", scenario.name));
+    run.wait_until_reported_down(number)
 }
 
 fn steps(run: &mut ScenarioRun<'_>, scenario: &Scenario, print: Print<'_>, outcome: &mut Outcome) -> Result<()> {
