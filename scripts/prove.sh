@@ -236,9 +236,10 @@ needs="$operator GJALLARHORN_SEALED_SECRETS GJALLARHORN_FLUX_CONTROLLERS" step '
 needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
-step 'the pools on OpenZFS 2.1' tests 'test(/^guest::/) - test(/^guest::install::/)' GJALLARHORN_GUEST=bookworm
+# The test of the clock is not about pools, and installs packages of Debian 13. It runs with all other tests.
+step 'the pools on OpenZFS 2.1' tests 'test(/^guest::/) - test(/^guest::(clock|install)::/)' GJALLARHORN_GUEST=bookworm
 # Since 2.4 the module does not read zpool.cache, so no pool is known before it is imported.
-step 'the pools on OpenZFS 2.4' tests 'test(/^guest::/) - test(/^guest::(install::|a_pool_that_cannot_be_opened)/)' GJALLARHORN_GUEST=trixie-backports
+step 'the pools on OpenZFS 2.4' tests 'test(/^guest::/) - test(/^guest::(clock::|install::|a_pool_that_cannot_be_opened)/)' GJALLARHORN_GUEST=trixie-backports
 step 'a disk that goes and comes back 20 times' tests 'test(/^guest::a_returned_disk/)' GJALLARHORN_DISK_RETURNS=20
 step 'properties, 20,000 cases each' properties
 step 'fuzz targets' scripts/fuzz.sh "$fuzz"
