@@ -246,7 +246,8 @@ fn node_to_restart(sentence: &str) -> Option<u8> {
     rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
 }
 
-fn explain(port: u16) -> String {
+/// The output of `explain quorum` of the exporter at a port.
+pub(super) fn explain(port: u16) -> String {
     let reply = http::get(&format!("http://127.0.0.1:{port}/explain/quorum"));
     reply.map_or_else(|error| format!("port {port}: {error:#}"), |reply| reply.text())
 }

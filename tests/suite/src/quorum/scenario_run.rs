@@ -13,6 +13,7 @@ use gjallarhorn_rig::wait::{unix_now, until};
 use super::expectation::{Expectation, NodeState};
 use super::expected::{HEALTHY_THREE, PEER_DOWN, VOTER_DOWN};
 use super::play::Print;
+use super::random::explain;
 use super::scenarios::{NextStep, Scenario};
 use super::stop_result::{SafeToStop, StopResult};
 use super::{faults, safe_to_stop};
@@ -25,6 +26,9 @@ const ASK_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// One and a half times the longest election that was observed (10.3 s).
 const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// A reading takes less than this, even if a probe times out.
+const PROBE_SECONDS: u64 = 3;
 
 /// What the exporters must report if the fault has ended an affected node.
 const NODE_ENDED: &[&[Expectation]] = &[VOTER_DOWN, PEER_DOWN];
@@ -93,7 +97,10 @@ impl<'a> ScenarioRun<'a> {
         if reported.is_ok() && self.has_ended() {
             (self.print)(&self.last_logs(&affected));
         }
-        reported.with_context(|| format!("{}\n{}", differences.join("\n"), self.last_logs(&affected)))
+        reported.with_context(|| {
+            let views: String = self.exporters.iter().map(|exporter| explain(exporter.port())).collect();
+            format!("{}\n{views}{}", differences.join("\n"), self.last_logs(&affected))
+        })
     }
 
     /// The node that cannot run any more: after a full disk, libdqlite 1.11.1 may fail an assertion at every start.
@@ -242,8 +249,12 @@ impl<'a> ScenarioRun<'a> {
         } else {
             node.stop()?
         }
+        let stopped = unix_now();
         let commits = self.cluster.commits(COMMIT_TIMEOUT)?;
         if self.can_start_again(number) {
+            // An approval lasts until the node is seen down. If the node is back within seconds, an exporter may see only
+            // one timeout. It takes that for a lost packet, and keeps the approval for five minutes.
+            self.wait_for_reading("a reading after the stop", stopped + PROBE_SECONDS)?;
             self.start_again(number)?;
         }
         Ok(commits)
@@ -260,11 +271,7 @@ impl<'a> ScenarioRun<'a> {
         let follows = || self.follows(&self.cluster.answers().ok()?, number);
         until("the state before the stop", EXPECTED_TIMEOUT, follows)
             .with_context(|| format!("{:?}\n{}", self.cluster.answers(), self.last_logs(&[number])))?;
-        let started = unix_now();
-        self.wait_for_pages("a reading after the start", |page| {
-            page.value("gjallarhorn_source_last_success_timestamp_seconds", &["quorum"])
-                .is_some_and(|at| at > started as f64)
-        })?;
+        self.wait_for_reading("a reading after the start", unix_now())?;
         self.wait_for_expected()
     }
 
@@ -296,6 +303,14 @@ impl<'a> ScenarioRun<'a> {
         let all = voters.filter_map(|voter| number_of(&voter.address)).filter(|voter| !self.is_affected(*voter));
         let follow = |number: u8| answers.iter().any(|one| one.number() == Some(number) && one.leader == leader.asked);
         (own.error.is_empty() && all.into_iter().all(follow)).then_some(())
+    }
+
+    /// Waits until every exporter has ended a reading after this Unix time.
+    fn wait_for_reading(&self, what: &str, after: u64) -> Result<()> {
+        self.wait_for_pages(what, |page| {
+            page.value("gjallarhorn_source_last_success_timestamp_seconds", &["source=\"dqlite\""])
+                .is_some_and(|at| at > after as f64)
+        })
     }
 
     fn wait_for_pages(&self, what: &str, is_ready: impl Fn(&Page) -> bool) -> Result<()> {
