@@ -6,10 +6,12 @@ use gjallarhorn_rig::place::checkout;
 use super::smart::{ROLES, install};
 use super::*;
 
-/// Gives smartctl the device `-`, its standard input, in place of a disk that has a file.
+/// Gives smartctl the device `-`, its standard input, in place of a disk that has a file. The file has the WWN as its name, because a
+/// reboot can change the letters of the disks.
 const REPLAY: &str = r#"#!/bin/bash
-file=/srv/$(basename -- "${!#}").ata
-[ ! -e "$file" ] || exec /usr/sbin/smartctl "${@:1:$#-1}" - <"$file"
+for file in /srv/wwn-*; do
+  [ ! "/dev/disk/by-id/${file##*/}" -ef "${!#}" ] || exec /usr/sbin/smartctl "${@:1:$#-1}" - <"$file"
+done
 exec /usr/sbin/smartctl "$@""#;
 
 /// A SATA disk with one attribute.
@@ -93,8 +95,8 @@ fn a_dying_disk_fires_on_the_first_day_and_after_a_reboot() -> Result<()> {
     let guest = Guest::start_with_systemd(&[(port, 19134)])?;
     install(&guest)?;
     guest.shell(&format!("install -D /dev/stdin /usr/local/sbin/smartctl <<'END'\n{REPLAY}\nEND"))?;
-    for (letter, disk) in ('b'..).zip(&DISKS) {
-        guest.shell(&format!("cat >/srv/sd{letter}.ata <<'END'\n{}END", disk.answers()))?;
+    for (number, disk) in (1..).zip(&DISKS) {
+        guest.shell(&format!("cat >/srv/wwn-0x5000c500a00000{number:02x} <<'END'\n{}END", disk.answers()))?;
     }
     guest.shell(&format!("systemctl enable gjallarhorn-exporter; gjallarhorn-exporter setup --yes --smart {ROLES}"))?;
     println!("{}", guest.shell("gjallarhorn-exporter explain smart")?);
