@@ -14,6 +14,7 @@ const LAYOUTS: [&str; 2] =
     ["mirror 0 1 mirror 2 3 special mirror 4 5 spare 6", "raidz2 0 1 2 3 special mirror 4 5 7 spare 6"];
 const SPARE: usize = 6;
 const DISKS: usize = 12;
+const WITH_4_KIB_SECTORS: usize = 11;
 
 /// A top-level vdev in `zpool status`.
 #[derive(Debug)]
@@ -106,7 +107,12 @@ fn round(guest: &Guest, watch: &Watch, mut before: Vec<Top>, dice: &mut Dice) ->
 
     let used: BTreeSet<_> = before.iter().flat_map(Top::disks).chain([SPARE]).collect();
     let free: Vec<_> = (0..DISKS).filter(|disk| !used.contains(disk)).collect();
-    let command = told.command(pick(dice, &free).context("no disk is free")?)?;
+    let new = pick(dice, &free).context("no disk is free")?;
+    let mut command = told.command(new)?;
+    // As docs/zfs/disks.md says.
+    if new == WITH_4_KIB_SECTORS && guest.shell("zfs version")?.starts_with("zfs-2.1.") {
+        command = command.replace("zpool replace", "zpool replace -o ashift=9");
+    }
     let after = tops(&steps(guest, &format!("patiently {command}; replaced tank; recycle {named}"))?)?;
     let left = |tops: &[Top]| tops.iter().map(Top::left).collect::<Vec<_>>();
     println!("{:?} -> {:?}  {}", left(&before), left(&after), told.summary);
