@@ -181,7 +181,8 @@ fn the_notification_for_an_offline_disk_says_how_many_more_can_fail() -> Result<
 /// alert does not fire yet.
 fn full_for_writers(odin: &ExporterGuest, world: &World) -> Result<()> {
     odin.guest.scenario(&["full"])?;
-    odin.wait_for_sample("zfs_pool_available_bytes", &["small"], |left| left == 0.0)?;
+    // ZFS may have less than one record left, instead of nothing.
+    odin.wait_for_sample("zfs_pool_available_bytes", &["small"], |left| left < 128.0 * 1024.0)?;
     let page = odin.page()?;
     let [used, size] = ["zfs_pool_allocated_bytes", "zfs_pool_size_bytes"].map(|family| page.need(family, &["small"]));
     let (used, size) = (used?, size?);
