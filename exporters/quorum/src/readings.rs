@@ -236,6 +236,13 @@ impl Readings {
         }
     }
 
+    /// Stores a reading of this node's datastore; `None` if it could not be read.
+    pub(crate) fn add_store(&mut self, now: Timestamp, store: Option<Store>) {
+        let space = store.as_ref().and_then(|store| store.space.as_ref().ok());
+        self.disk_full.add_free_space(space.map(|space| space.free_for_root));
+        self.store = store.map(|value| Reading { taken: now, value });
+    }
+
     /// Notes whether this node's disk is full.
     fn update_disk_full(&mut self, now: Timestamp, input: &Input, status: &ClusterStatus) {
         let Some(own) = self.own_address() else { return };

@@ -21,6 +21,8 @@ const SNAPSHOT: Duration = Duration::from_secs(30);
 #[derive(Debug, Default)]
 pub(super) struct DiskFull {
     was_full: bool,
+    /// A reading since the last round of probes found no space.
+    had_no_space: bool,
     /// The last probe timed out. dqlite may still be running, so a new connection is no proof of a restart.
     timed_out: bool,
     /// Since when dqlite receives the log.
@@ -61,7 +63,12 @@ impl DiskFull {
 
     /// Whether the disk is full, or was since dqlite was last started.
     pub(super) fn was_full(&self) -> bool {
-        self.was_full
+        self.was_full || (self.had_no_space && self.receives_log_since.is_some())
+    }
+
+    /// Adds a reading of the free space. Each one counts, because there may be space again before the next round.
+    pub(super) fn add_free_space(&mut self, free_bytes: Option<u64>) {
+        self.had_no_space |= !has_space_for_segment(free_bytes);
     }
 
     /// Adds a round of probes: how this node's dqlite was reached, whether it receives the log, and its disk with the
@@ -73,6 +80,8 @@ impl DiskFull {
         receives_log: bool,
         disk: Option<(Timestamp, &Disk)>,
     ) {
+        // A restart since the last round does not clear this: the disk may have become full after it.
+        let had_no_space = std::mem::take(&mut self.had_no_space);
         if contact == Contact::Stopped || (contact == Contact::NewConnection && !self.timed_out) {
             *self = DiskFull::default();
         }
@@ -80,10 +89,10 @@ impl DiskFull {
         self.receives_log_since = self.receives_log_since.or(Some(now)).filter(|_| receives_log);
         let since = self.receives_log_since;
         let has_segments = |taken: Timestamp| since.is_some_and(|since| taken.since(since) >= SEGMENTS_CREATED);
-        let failing = disk.filter(|(taken, disk)| has_segments(*taken) && disk.cannot_write()).map(|(_, disk)| disk);
-        self.cannot_write_since = self.cannot_write_since.or(Some(now)).filter(|_| failing.is_some());
+        let is_failing = disk.is_some_and(|(taken, disk)| has_segments(taken) && disk.cannot_write());
+        self.cannot_write_since = self.cannot_write_since.or(Some(now)).filter(|_| is_failing);
         let no_snapshot = self.cannot_write_since.is_some_and(|since| now.since(since) >= SNAPSHOT);
-        self.was_full |= failing.is_some_and(|disk| no_snapshot || !has_space_for_segment(disk.free_bytes));
+        self.was_full |= no_snapshot || (had_no_space && receives_log);
     }
 }
 
@@ -112,6 +121,7 @@ mod tests {
         let mut state = DiskFull::default();
         let round = |(number, (contact, receives_log, disk)): (usize, &(Contact, bool, Disk))| {
             let now = at(3 * number as u64);
+            state.add_free_space(disk.free_bytes);
             state.add_round(now, *contact, *receives_log, Some((now, disk)));
             state.was_full()
         };
@@ -138,6 +148,31 @@ mod tests {
             (SameConnection, true, HEALTHY),
         ];
         assert_eq!(after(&fast), [false, true, false, false]);
+    }
+
+    #[test]
+    fn a_disk_that_is_full_right_after_a_restart_is_remembered() {
+        let rounds = [(Stopped, true, NO_SEGMENT), (NewConnection, true, FULL), (SameConnection, true, HEALTHY)];
+        assert_eq!(after(&rounds), [false, true, true]);
+    }
+
+    #[test]
+    fn a_disk_that_is_freed_while_dqlite_is_stopped_is_not_remembered() {
+        let rounds = [(SameConnection, true, FULL), (Stopped, true, FULL), (NewConnection, true, HEALTHY)];
+        assert_eq!(after(&rounds), [true, true, false]);
+    }
+
+    #[test]
+    fn a_disk_that_is_full_between_two_rounds_is_remembered() {
+        for receives_log in [true, false] {
+            let mut state = DiskFull::default();
+            state.add_round(at(0), NewConnection, receives_log, Some((at(0), &HEALTHY)));
+            state.add_free_space(FULL.free_bytes);
+            state.add_free_space(HEALTHY.free_bytes);
+            assert_eq!(state.was_full(), receives_log);
+            state.add_round(at(3), SameConnection, receives_log, Some((at(3), &HEALTHY)));
+            assert_eq!(state.was_full(), receives_log);
+        }
     }
 
     #[test]

@@ -239,7 +239,7 @@ impl RaftPoll {
         if let Some(store) = &store {
             self.report_parts(store, now);
         }
-        self.shared.update(now, |readings| readings.store = store.map(|value| Reading { taken: now, value }));
+        self.shared.update(now, |readings| readings.add_store(now, store));
         self.shared.save_state();
         self.shared.on_demand.finished(RAFT_POLL, now, true);
         self.look_for_damage(&path, now);

@@ -7,7 +7,10 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use gjallarhorn_rig::dqlite::{Cluster, Member, Node, Role};
-use gjallarhorn_rig::wait::until;
+use gjallarhorn_rig::wait::{never, until};
+
+/// Two rounds of probes at the default interval.
+const TWO_ROUNDS: Duration = Duration::from_secs(6);
 
 /// The numbers of the nodes that a fault affects.
 pub type Affected = Vec<u8>;
@@ -110,6 +113,8 @@ pub(super) fn disk_is_freed_and_node_restarted(cluster: &mut Cluster) -> Result<
     for number in &affected {
         let node = cluster.node(*number)?;
         node.stop()?;
+        // Within one round of probes, an exporter cannot tell whether the disk was full before or after the restart.
+        never("nothing is awaited", TWO_ROUNDS, || None::<()>)?;
         node.start()?;
         node.ready()?;
     }
