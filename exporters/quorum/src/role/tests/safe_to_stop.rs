@@ -5,6 +5,7 @@ use gjallarhorn_service::config::Span;
 
 use super::*;
 use crate::source::peer_exporters::{ApprovedStopReport, ExporterReport};
+use crate::source::raft::{DataFolder, Space};
 
 #[test]
 fn each_answer_has_its_http_status() {
@@ -68,6 +69,22 @@ fn a_full_disk_is_reported_until_dqlite_is_restarted() {
     cluster.kill(0);
     role.run_all(at(57));
     assert!(!was_full(&role, 58));
+}
+
+/// dqlite runs as root, and can use the blocks that are reserved for it.
+#[test]
+fn one_reading_without_space_for_root_is_reported_after_there_is_space_again() {
+    for (free_for_root, was_full) in [(0, true), (1 << 34, false)] {
+        let cluster = FakeCluster::three();
+        let role = TestRole::new(&cluster, &cluster.config());
+        role.run_all(at(0));
+        let mut store = DataFolder::new(&cluster.backend()).read().unwrap();
+        store.space = Ok(Space { free: 0, free_for_root, size: 1 << 35 });
+        lock(&role.role.shared.readings).add_store(at(1), Some(store));
+        role.run_all(at(3));
+        let (_, report) = role.get("/v1/quorum", at(4)).unwrap();
+        assert!(report.contains(&format!("\"was_full\":{was_full}")), "{report}");
+    }
 }
 
 /// The leader's log always has three more entries.
