@@ -313,5 +313,7 @@ fn seed(kind: Kind, first: &Candidate<'_>, delivery: &DeliveryState, target: &Ta
         _ => announced,
     };
     let [episode, revision] = [group.episode, revision].map(|number| number.to_string());
-    hash([target.0.as_str(), &first.id.0, &episode, &format!("{kind:?}"), &revision])
+    // A group that was forgotten counts its episodes and revisions from the start again.
+    let opened_at = group.opened_at.0.to_string();
+    hash([target.0.as_str(), &first.id.0, &episode, &opened_at, &format!("{kind:?}"), &revision])
 }

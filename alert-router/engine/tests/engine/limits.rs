@@ -171,12 +171,13 @@ fn without_times(text: &str) -> String {
     kept
 }
 
-/// Without code spans: pairs of backticks that no backslash disarms.
+/// With a blank in the place of each code span: a pair of backticks that no backslash disarms. No markup reaches across one.
 fn without_code(text: &str) -> String {
     let (mut kept, mut code, mut slashes) = (String::new(), String::new(), 0);
     let mut inside = false;
     for char in text.chars() {
         if char == '`' && (inside || slashes % 2 == 0) {
+            kept.extend(inside.then_some(' '));
             inside = !inside;
             code.clear();
         } else if inside {

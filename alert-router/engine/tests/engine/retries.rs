@@ -201,6 +201,24 @@ fn an_interrupted_post_is_repeated_once_and_says_so() {
     assert_eq!(world.deliver_all(&discord()), []);
 }
 
+/// The router forgets a finished group after a day, and then counts its episodes from 1 again.
+#[test]
+fn the_mails_about_a_fault_that_returns_after_days_have_new_message_ids() {
+    let mut world = World::new(policy());
+    let mut ids = std::collections::BTreeSet::new();
+    for day in [0, 2, 4] {
+        let fault = alert("ZfsPoolDegraded", "critical", "tank", day * 86_400);
+        for (alert, kind) in [(fault.clone(), Kind::Firing), (over(&fault), Kind::Resolved)] {
+            world.receive(hook("a", &[alert])).wait(600).apply(&Event::Clock);
+            world.deliver_all(&discord());
+            let notification = world.deliver_next(&mail());
+            assert_eq!((notification.kind, notification.groups[0].episode), (kind, 1));
+            assert!(ids.insert(world.mail(&notification).message_id_seed), "{kind:?} on day {day}");
+        }
+        world.wait(2 * 86_400 - 1200).apply(&Event::Clock);
+    }
+}
+
 #[test]
 fn a_refused_digest_is_told_one_by_one() {
     let mut world = World::new(gjallarhorn_engine::Policy { storm: 2, ..policy() });

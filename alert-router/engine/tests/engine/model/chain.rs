@@ -16,7 +16,7 @@ pub(super) const THINGS: [(&str, &str, &str); 6] = [
     ("c", "critical", "pi"),
     ("d", "critical", "pi"),
 ];
-const FOREIGN: usize = THINGS.len() - 1;
+pub(super) const FOREIGN: usize = THINGS.len() - 1;
 /// Its `for`, which begins anew with Prometheus.
 const FOREIGN_FOR: Duration = Duration::from_secs(300);
 const RESEND: Duration = Duration::from_secs(75);

@@ -1,7 +1,7 @@
 //! Faults come and go, people hold messages back, data is missing, and every program and target fails. Whatever happens:
 //!
 //! - each critical fault that nobody has muted rings on some target in bounded time;
-//! - no message has a ✅ for a fault that the router has heard of and that still stands.
+//! - no message has a ✅ for a fault that the router has heard of and that still stands, unless a silence hides it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -13,7 +13,7 @@ use gjallarhorn_engine::{
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use super::chain::{Alertmanager, Prometheus, THINGS, Truth, WATCHDOG, name, words};
+use super::chain::{Alertmanager, FOREIGN, Prometheus, THINGS, Truth, WATCHDOG, name, words};
 use super::journal::Journal;
 use crate::fallback::mail_after_discord;
 use crate::support::{START, cases, discord, mail, policy};
@@ -291,13 +291,23 @@ impl House {
         self.heard.iter().any(|summary| summary.ends_with(&words(thing, number)))
     }
 
+    /// Only Alertmanager's API shows that another project's alert fires behind a silence.
+    fn is_hidden(&self, thing: usize) -> bool {
+        thing == FOREIGN && !self.compares && self.alertmanager.silenced_until(&name(thing), self.now).is_some()
+    }
+
     fn check_all_clear(&self, notification: &Notification, draft: &Draft) {
         let text = draft.push().text;
         for (thing, number) in self.truth.faults.iter().filter(|(thing, number)| self.was_heard(**thing, **number)) {
             let is_about = notification.groups.iter().any(|about| self.groups.get(&name(*thing)) == Some(&about.group));
             let in_list = text.lines().any(|line| line.starts_with('✅') && line.contains(&words(*thing, *number)));
             let is_false = in_list || (is_about && draft.line().starts_with('✅'));
-            assert!(!is_false, "✅ while {} stands:\n{}", name(*thing), self.story.join("\n"));
+            assert!(
+                !is_false || self.is_hidden(*thing),
+                "✅ while {} stands:\n{}",
+                name(*thing),
+                self.story.join("\n")
+            );
         }
     }
 
@@ -406,4 +416,10 @@ fn time_alone_does_not_show_that_prometheus_has_run_long_enough() {
         true,
         &[Step::Flip(5), Step::Wait(8), Step::Reboot(4), Step::Wait(2), Step::Alertmanager, Step::Wait(45)],
     );
+}
+
+/// Prometheus comes back, and the alert fires again behind a silence. No webhook says so.
+#[test]
+fn the_api_shows_an_alert_that_fires_again_behind_a_silence() {
+    run(false, true, &[Step::Flip(5), Step::Wait(8), Step::Prometheus, Step::Wait(5), Step::Silence(5, 20)]);
 }
