@@ -102,6 +102,10 @@ impl<'a, D: Datastore> Run<'a, D> {
         self.note(format!("the cluster commits without pi-{node}: {commits}"));
         if commits {
             self.repair(node)?;
+        } else {
+            // This shows whether the cluster is stuck, or only slow on a busy machine. The answer is wrong in both cases.
+            let later = self.cluster.commits(Duration::from_secs(60))?;
+            self.note(format!("it commits within another minute: {later}"));
         }
         Ok(Some(commits))
     }
