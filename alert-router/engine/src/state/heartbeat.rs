@@ -20,6 +20,8 @@ pub(crate) const LONG_ENOUGH: Duration = Duration::from_secs(15 * 60);
 /// How long the end of an alert without evidence waits in a pair. A machine that was frozen or cut off ends its alerts wrongly. The other
 /// Prometheus sends them again within 75 seconds, and Alertmanager passes that on within 75 more.
 pub(crate) const SHARED_END_WAIT: Duration = Duration::from_secs(180);
+/// How long after its start Alertmanager may still lack an alert: Prometheus sends it within 75 seconds, and the router asks once a minute.
+const REFILLED_WITHIN: Duration = Duration::from_secs(180);
 /// The intervals of a frequent Watchdog alert. A shorter one is that between the copies of two Alertmanagers.
 pub(super) const FREQUENT: Range<Duration> = Duration::from_secs(45)..Duration::from_secs(200);
 /// The most Watchdog alerts of one sender that are stored.
@@ -67,6 +69,15 @@ impl Heartbeat {
         let is_external = |name: &str| !["alertname", "severity"].contains(&name) && !REPLICA_LABELS.contains(&name);
         let mut external = self.labels.iter().filter(|(name, _)| is_external(name));
         external.all(|(name, value)| alert.labels.get(name).is_none_or(|own| own == value))
+    }
+
+    /// Its `back_at` if it next arrives at `at`, after a gap. Alertmanager may have restarted in the gap, and may have this alert
+    /// before it has the others. So a wait for [`LONG_ENOUGH`] that had [`REFILLED_WITHIN`] to go still has that to go.
+    fn back_at_after_gap(&self, at: Timestamp) -> Option<Timestamp> {
+        let back_at = self.back_at?;
+        let most = LONG_ENOUGH.saturating_sub(REFILLED_WITHIN);
+        let was_waiting = self.arrived_at.since(back_at) < most;
+        Some(if was_waiting { back_at.after(at.since(back_at).saturating_sub(most)) } else { back_at })
     }
 
     /// Moves the times by the router's clock.
@@ -128,9 +139,12 @@ impl SenderState {
         let timeout = self.watchdog_timeout(policy);
         let recent = self.heartbeats.iter().filter(|known| at.since(known.arrived_at) < timeout + REMOVED_AFTER);
         let runs = |known: &Heartbeat| !known.has_ended && at.since(known.arrived_at) < timeout;
-        let are_frequent = self.watchdog_intervals().any(|interval| FREQUENT.contains(&interval));
         let all = recent.map(|known| (known.clone(), runs(known))).collect();
-        Heartbeats { all, are_frequent, are_shared: policy.is_pair() }
+        Heartbeats { all, are_frequent: self.has_frequent_watchdog(), are_shared: policy.is_pair() }
+    }
+
+    fn has_frequent_watchdog(&self) -> bool {
+        self.watchdog_intervals().any(|interval| FREQUENT.contains(&interval))
     }
 
     /// Whether this project's Watchdog alert has arrived, and no other.
@@ -162,6 +176,8 @@ impl SenderState {
             let ran_ms = new.evaluated.filter(|_| policy.is_pair() && !was_away).map_or(0, |now| now.0 - new.started.0);
             new.back_at = if was_away || has_restarted {
                 known.back_at.filter(|_| ran_ms > 0).max(Some(at.shifted(-ran_ms)))
+            } else if self.has_frequent_watchdog() && at.since(known.arrived_at) >= FREQUENT.end {
+                known.back_at_after_gap(at)
             } else {
                 known.back_at
             };

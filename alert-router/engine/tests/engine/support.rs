@@ -15,10 +15,9 @@ pub(crate) const START: Timestamp = Timestamp::from_secs(1_795_486_200);
 pub(crate) const MINUTE: u64 = 60;
 pub(crate) const HOUR: u64 = 3600;
 
-/// So many random cases, more or fewer in the proportion in which `PROPTEST_CASES` is more or fewer than its 256.
+/// So many random cases, unless `PROPTEST_CASES` has another number.
 pub(crate) fn cases(cases: u32) -> ProptestConfig {
-    let usual = ProptestConfig::default();
-    ProptestConfig { cases: (usual.cases * cases).div_ceil(256), failure_persistence: None, ..usual }
+    ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
 }
 
 pub(crate) fn discord() -> TargetName {

@@ -423,3 +423,11 @@ fn time_alone_does_not_show_that_prometheus_has_run_long_enough() {
 fn the_api_shows_an_alert_that_fires_again_behind_a_silence() {
     run(false, true, &[Step::Flip(5), Step::Wait(8), Step::Prometheus, Step::Wait(5), Step::Silence(5, 20)]);
 }
+
+/// Alertmanager came back before it counted as silent, and had the Watchdog alert before it had the other alert.
+#[test]
+fn the_first_watchdog_alert_after_a_gap_does_not_show_that_an_alert_is_over() {
+    let mut steps = vec![Step::Flip(5), Step::Wait(6), Step::Alertmanager, Step::Wait(5), Step::Reboot(1)];
+    steps.extend([Step::Wait(2), Step::Alertmanager, Step::Wait(20)]);
+    run(false, true, &steps);
+}
