@@ -71,8 +71,9 @@ impl Heartbeat {
         external.all(|(name, value)| alert.labels.get(name).is_none_or(|own| own == value))
     }
 
-    /// Its `back_at` if it next arrives at `at`, after a gap. Alertmanager may have restarted in the gap, and may have this alert
-    /// before it has the others. So a wait for [`LONG_ENOUGH`] that had [`REFILLED_WITHIN`] to go still has that to go.
+    /// The new `back_at` when this Watchdog alert arrives after a gap. Alertmanager may have restarted in the gap, and may still lack
+    /// the other alerts. So the gap does not count towards the last [`REFILLED_WITHIN`] of the wait for [`LONG_ENOUGH`], unless that
+    /// last part had begun before the gap.
     fn back_at_after_gap(&self, at: Timestamp) -> Option<Timestamp> {
         let back_at = self.back_at?;
         let most = LONG_ENOUGH.saturating_sub(REFILLED_WITHIN);
