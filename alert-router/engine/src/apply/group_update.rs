@@ -76,6 +76,10 @@ impl GroupUpdate<'_, '_> {
         // An episode also continues if a target was not sent all of it.
         if group.episode > 0 && (!is_finished || all_held) {
             group.reopened_revision = group.revision + 1;
+            // A finished group has forgotten its alerts, and the one that returns may not be the one that the subject names.
+            if group.alerts.is_empty() {
+                group.subject.clear();
+            }
             return false;
         }
         self.begin_episode(group, alerts);

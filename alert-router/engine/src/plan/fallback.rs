@@ -19,7 +19,8 @@ pub(crate) fn pending_or_fallback(
     let mut own = pending(group, target, policy, target_states.get(target)?)?;
     let Some(after) = group.fallbacks.get(target) else { return Some(own) };
     match own.kind {
-        Kind::ResolvedLate | Kind::Digest(Digest::Infos) => return None,
+        Kind::ResolvedLate if !group.may_have_reached(target) => return None,
+        Kind::Digest(Digest::Infos) => return None,
         kind if !kind.is_new_alert() => return Some(own),
         _ => {}
     }

@@ -117,9 +117,9 @@ fn find(
     let hold = |pending| if silent || group.is_notice() { pending } else { hold(pending, group, policy) };
     let mut pending = match (delivery.sent_revision > 0, group.open) {
         // The message about the alert that explains it is enough, unless an earlier one may have arrived and needs an end.
-        (false, open) if group.is_inhibited() && (open || delivery.unknown_seed.is_none()) => None,
+        (false, open) if group.is_inhibited() && (open || !group.may_have_reached(target)) => None,
         (false, true) => first_message(group, policy, target_state).map(hold),
-        (false, false) => resolved_before_sent(group, policy).map(hold),
+        (false, false) => resolved_before_sent(group, target, policy).map(hold),
         (true, true) if !with_edits => new_message(group, delivery, false).map(hold),
         (true, true) => update(group, delivery, can, policy, hold),
         (true, false) => end(group, delivery, can, policy),
@@ -170,8 +170,8 @@ fn first_message(group: &Group, policy: &Policy, target_state: &TargetState) -> 
 }
 
 /// The group was resolved before anything was sent about it. What ends during a maintenance is part of the work.
-fn resolved_before_sent(group: &Group, policy: &Policy) -> Option<Pending> {
-    if group.maintenance_until > group.closed_at {
+fn resolved_before_sent(group: &Group, target: &TargetName, policy: &Policy) -> Option<Pending> {
+    if group.maintenance_until > group.closed_at && !group.may_have_reached(target) {
         return None;
     }
     if group.peak_severity == Severity::Info && !group.is_notice() {

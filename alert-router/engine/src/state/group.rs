@@ -35,7 +35,7 @@ pub(crate) struct Group {
     pub(crate) closed_at: Option<Timestamp>,
     /// The highest severity that fired.
     pub(crate) peak_severity: Severity,
-    /// The subject of mails. It stays the same during an episode, so that they form a thread.
+    /// The subject of mails. It stays the same until every target was sent the end, so that they form a thread.
     pub(crate) subject: String,
     pub(crate) alerts: Vec<TrackedAlert>,
     /// Alerts that were not stored, because the group is full.
@@ -161,6 +161,11 @@ impl Group {
             **state = DeliveryState { episode, ..DeliveryState::default() };
         }
         state
+    }
+
+    /// Whether an attempt to send a message about this episode ended without an answer. The target must then be sent the end.
+    pub(crate) fn may_have_reached(&self, target: &TargetName) -> bool {
+        self.delivery_state(target).is_some_and(|delivery| delivery.unknown_seed.is_some())
     }
 
     /// The alerts that are new to a target that was sent the group up to `sent_revision`.

@@ -61,6 +61,18 @@ fn no_mail_is_sent_if_discord_works_or_the_alert_ends_in_time() {
     assert_eq!(world.wait(2 * HOUR).deliver_all(&mail()), []);
 }
 
+#[test]
+fn a_mail_that_may_have_arrived_is_followed_by_the_end() {
+    let mut world = World::new(mail_after_discord());
+    world.receive(hook("a", &[critical("tank")]));
+    fail(&mut world);
+    let letter = world.wait(5 * MINUTE).start(&mail()).unwrap();
+    world.answer(&letter, Outcome::Ambiguous { reason: "no answer after the data".to_owned() });
+    world.receive(hook("a", &[over(&critical("tank"))])).wait(MINUTE);
+    assert_eq!(world.deliver_all(&discord()), [Kind::ResolvedLate]);
+    assert_eq!(world.deliver_all(&mail()), [Kind::ResolvedLate]);
+}
+
 /// What joins while Discord is away, and a reminder, are sent by mail, too.
 #[test]
 fn the_fallback_stays_until_discord_is_back() {

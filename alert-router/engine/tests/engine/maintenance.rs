@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use gjallarhorn_engine::{
-    Alert, DecisionKind, Digest, Event, InhibitRule, Kind, Matcher, Next, Policy, QuietHours, Timestamp,
+    Alert, DecisionKind, Digest, Event, InhibitRule, Kind, Matcher, Next, Outcome, Policy, QuietHours, Timestamp,
 };
 
 use crate::support::{MINUTE, World, alert, critical, discord, hook, labels, over, policy, warning};
@@ -38,6 +38,17 @@ fn it_is_announced_without_a_sound_also_at_night() {
     let ended = "🔧 odin: maintenance ended after 1 h".to_owned();
     assert_eq!(house.pass(120 * MINUTE).take(), [until("02:40"), until("03:10"), ended]);
     assert_eq!([DecisionKind::Opened, DecisionKind::Closed].map(|kind| house.world.decided(kind)), [1, 1]);
+}
+
+#[test]
+fn a_message_that_may_have_arrived_before_it_is_followed_by_the_end() {
+    let mut world = World::new(policy());
+    let message = world.receive(hook("a", &[critical("tank")])).start(&discord()).unwrap();
+    world.answer(&message, Outcome::Ambiguous { reason: "no answer".to_owned() });
+    maintain(world.wait(2), "odin", 30);
+    world.wait(MINUTE).receive(hook("a", &[over(&critical("tank"))]));
+    assert_eq!(world.deliver_all(&discord()), []);
+    assert_eq!(world.wait(30 * MINUTE).deliver_all(&discord()), [Kind::ResolvedLate]);
 }
 
 /// An alert about the cluster that names the voters that are missing.

@@ -111,6 +111,22 @@ fn a_critical_alert_that_joins_is_in_the_subject_of_its_mail() {
     assert_eq!(world.mail(&joined).subject, "odin: pool usb DEGRADED");
 }
 
+/// It may be a late copy, so the episode continues that the other alert began.
+#[test]
+fn an_alert_that_returns_alone_is_in_the_subject_of_its_mails() {
+    let mut world = standing(policy(), &[critical("tank")]);
+    let (tank, usb) = (critical("tank"), critical("usb"));
+    for alerts in [[tank.clone(), usb.clone()], [over(&tank), over(&usb)]] {
+        world.wait(MINUTE).receive(hook("a", &alerts)).wait(10).deliver_all(&discord());
+        world.deliver_all(&mail());
+    }
+    for (alert, kind) in [(usb.clone(), Kind::Joined), (over(&usb), Kind::Resolved)] {
+        let message = world.receive(hook("a", &[alert])).wait(HOUR).deliver_next(&mail());
+        assert_eq!((message.kind, message.groups[0].episode), (kind, 1));
+        assert_eq!(world.mail(&message).subject, "odin: pool usb DEGRADED");
+    }
+}
+
 #[test]
 fn warnings_that_follow_a_message_within_seconds_wait_and_are_named_together() {
     let apps = ["wiki", "assistant", "photos"].map(app);
