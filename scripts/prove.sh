@@ -95,10 +95,13 @@ rust_api() {
   [ ${#broken[@]} = 0 ] || fail "Not compatible with $last_release: ${broken[*]}"
 }
 
+# Without optimisation the properties of the engine take many hours. The excluded packages have none.
 properties() {
   local seed=${PROPTEST_RNG_SEED:-$SRANDOM}
   say "PROPTEST_RNG_SEED=$seed"
-  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=20000 cargo test --locked --workspace --no-fail-fast
+  PROPTEST_RNG_SEED=$seed PROPTEST_CASES=20000 tests/rig/peers/conda.sh cargo-nextest nextest run --locked --workspace \
+    --exclude=gjallarhorn-{rig,rig-firmware,suite,fuzz,xtask} --test-threads "$(nproc)" \
+    --target-dir "$GJALLARHORN_CACHE/properties" --config profile.dev.opt-level=1
 }
 
 # Records the pool states on SUITE again and reads each of them. No source may be malformed or have an unknown layout. Restores the
