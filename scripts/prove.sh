@@ -214,10 +214,15 @@ needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^mon
 needs='dist/*_amd64.deb dist/*.oci.tar' step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
 needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
-# Everything that has no step of its own, so that no ignored test is left out.
-step 'all other tests, Prometheus and Alertmanager of Debian unstable' tests \
-  'not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)' \
-  GJALLARHORN_PEERS=newest AT_ONCE=4
+# Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
+# because each part takes hours.
+others='not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)'
+emulated='test(/^(guest|pi)::/)'
+waiting='test(/^(gaps|restarts|troubles|two_routers::faults)::/)'
+newest='Prometheus and Alertmanager of Debian unstable'
+step "the pools on OpenZFS 2.3 and a Raspberry Pi, $newest" tests "($others) & $emulated" GJALLARHORN_PEERS=newest
+step "missing data, troubles and two routers, $newest" tests "($others) & $waiting" GJALLARHORN_PEERS=newest AT_ONCE=4
+step "all other tests, $newest" tests "($others) - $emulated - $waiting" GJALLARHORN_PEERS=newest AT_ONCE=4
 step 'the most common troubles' tests 'test(/^troubles::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)' AT_ONCE=3
 step 'a fortnight of a healthy cluster' tests 'test(/^healthy_cluster::/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
@@ -239,7 +244,7 @@ needs="$operator GJALLARHORN_SEALED_SECRETS GJALLARHORN_FLUX_CONTROLLERS" step '
 needs=GJALLARHORN_VELERO step 'backups of Velero' tests 'test(/^(backup::(drill|velero)|troubles::stores)::/)'
 needs=GJALLARHORN_KOPIA step 'backups of kopia' tests 'test(/^backup::kopia::/)'
 step 'backups on MinIO, with least rights' tests 'test(/^backup::minio::/)'
-# The test of the clock is not about pools, and installs packages of Debian 13. It runs with all other tests.
+# The test of the clock is not about pools, and installs packages of Debian 13. It runs with the pools on OpenZFS 2.3.
 step 'the pools on OpenZFS 2.1' tests 'test(/^guest::/) - test(/^guest::(clock|install)::/)' GJALLARHORN_GUEST=bookworm
 # Since 2.4 the module does not read zpool.cache, so no pool is known before it is imported.
 step 'the pools on OpenZFS 2.4' tests 'test(/^guest::/) - test(/^guest::(clock::|install::|a_pool_that_cannot_be_opened)/)' GJALLARHORN_GUEST=trixie-backports
