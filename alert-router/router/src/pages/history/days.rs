@@ -21,9 +21,10 @@ const MAX_HOSTS: usize = 50;
 const LOOK: i64 = 300;
 /// How many looks a green day may lack: a reboot.
 const MAY_LACK: i64 = 3;
-/// For each hour, at how many looks an exporter answered while our rules ran.
+/// For each hour, at how many looks an exporter answered while our rules ran. It is evaluated at the hour's last second, so the range
+/// begins a second before the first look: Prometheus 3 leaves out the first instant of a range, and Prometheus 2 does not.
 const SEEN: &str = "sum_over_time((max by (instance) (up{job=~\".*gjallarhorn-exporter.*\"}) \
-                    and on () ALERTS{alertname=\"Watchdog\",severity=\"info\"})[3599s:300s])";
+                    and on () ALERTS{alertname=\"Watchdog\",severity=\"info\"})[1h:5m])";
 /// The alerts of each hour, also those that were silenced and never came here.
 const FIRED: &str =
     "max by (instance, node, severity) (max_over_time(ALERTS{alertstate=\"firing\",severity!~\"info|none\"}[3599s]))";
