@@ -264,6 +264,10 @@ const COUNTS: [&str; 3] = ["increase(", "rate(", "resets("];
 const WINDOWS: [(&str, &str); 5] =
     [("[5m]", "[1m]"), ("[15m]", "[1m]"), ("[1h]", "[1m]"), ("[1d]", "[1m]"), ("[1h:1m]", "[1m:1s]")];
 
+/// The limit of ZfsScrubOverdue, and one that no test reaches. The recorded pools get older every day, and only the alert's hour of
+/// waiting keeps it out of a test.
+const SCRUB_AGE: (&str, &str) = ("last_scrub))/86400) >= 35 ", "last_scrub))/86400) >= 35000 ");
+
 /// A line of a rule file whose waiting is cut short.
 fn hastened(line: &str, pace: Pace) -> String {
     let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
@@ -292,7 +296,7 @@ fn hastened(line: &str, pace: Pace) -> String {
             _ => continue,
         };
     }
-    let mut line = words.join(" ");
+    let mut line = words.join(" ").replace(SCRUB_AGE.0, SCRUB_AGE.1);
     if COUNTS.iter().any(|function| line.contains(function)) {
         line = WINDOWS.iter().fold(line, |line, (window, short)| line.replace(window, short));
     }
@@ -350,5 +354,12 @@ mod tests {
         let others = ["increase(b[1d]) > 10", "b offset 15m", "max_over_time(b[1d]) >= 3"];
         let expected = ["increase(b[1m]) > 10\n", "b offset 10s\n", "max_over_time(b[1d]) >= 3\n"];
         assert_eq!(others.map(|line| hastened(line, Pace::InOrder)), expected);
+    }
+
+    #[test]
+    fn the_shipped_rules_have_the_limit_that_is_raised() -> Result<()> {
+        let rules = std::fs::read_to_string(checkout().join("rules/essential/zfs.yaml"))?;
+        assert_eq!(rules.matches(SCRUB_AGE.0).count(), 1);
+        Ok(())
     }
 }
