@@ -217,12 +217,14 @@ needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi:
 # Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
 # because each part takes hours.
 others='not test(/^(kubernetes|charts|healthy_cluster|monitoring_host|ordinary_life|restore|sick_node|releases::live|restarts::upgrade|(guest|pi)::install|backup::(drill|kopia|kubernetes|minio|velero)|troubles::(cluster|stores))::/)'
-emulated='test(/^(guest|pi)::/)'
+pools='test(/^guest::/)'
+board='test(/^pi::/)'
 waiting='test(/^(gaps|restarts|troubles|two_routers::faults)::/)'
 newest='Prometheus and Alertmanager of Debian unstable'
-step "the pools on OpenZFS 2.3 and a Raspberry Pi, $newest" tests "($others) & $emulated" GJALLARHORN_PEERS=newest
+step "the pools on OpenZFS 2.3, $newest" tests "($others) & $pools" GJALLARHORN_PEERS=newest
+step "an emulated Raspberry Pi, $newest" tests "($others) & $board" GJALLARHORN_PEERS=newest
 step "missing data, troubles and two routers, $newest" tests "($others) & $waiting" GJALLARHORN_PEERS=newest AT_ONCE=4
-step "all other tests, $newest" tests "($others) - $emulated - $waiting" GJALLARHORN_PEERS=newest AT_ONCE=4
+step "all other tests, $newest" tests "($others) - $pools - $board - $waiting" GJALLARHORN_PEERS=newest AT_ONCE=4
 step 'the most common troubles' tests 'test(/^troubles::/) - test(/^troubles::(stores::|cluster::(what_kubernetes|a_secret))/)' AT_ONCE=3
 step 'a fortnight of a healthy cluster' tests 'test(/^healthy_cluster::/)'
 needs=GJALLARHORN_KUBE_STATE_METRICS step 'troubles of Kubernetes' tests 'test(/^troubles::cluster::what_kubernetes/)'
