@@ -213,6 +213,7 @@ needs='dist/*_amd64.deb' step 'the packages on Debian 12' tests 'test(/^guest::i
 needs='dist/*_amd64.deb' step 'the setup of a monitoring host' tests 'test(/^monitoring_host::/) - test(compose::)' AT_ONCE=2
 needs='dist/*_amd64.deb dist/*.oci.tar' step 'Compose and the images in Docker' tests 'test(/^monitoring_host::compose::/)'
 needs='dist/*_amd64.deb ./.git' step 'ordinary life, three seeds of 30 events' ordinary_life
+needs='dist/*_amd64.deb' step 'faults right after setup' tests 'test(/^ordinary_life::/) - test(/^ordinary_life::long::/)' AT_ONCE=3
 needs='dist/*_arm64.deb' step 'the packages on a Raspberry Pi' tests 'test(/^pi::install::/)'
 # Everything that has no step of its own, so that no ignored test is left out. The emulators and the longest waits are separate steps,
 # because each part takes hours.
@@ -221,7 +222,7 @@ pools='test(/^guest::/)'
 board='test(/^pi::/)'
 waiting='test(/^(gaps|restarts|troubles|two_routers::faults)::/)'
 newest='Prometheus and Alertmanager of Debian unstable'
-step "the pools on OpenZFS 2.3, $newest" tests "($others) & $pools" GJALLARHORN_PEERS=newest
+needs='dist/*_amd64.deb' step "the pools on OpenZFS 2.3, $newest" tests "($others) & $pools" GJALLARHORN_PEERS=newest
 step "an emulated Raspberry Pi, $newest" tests "($others) & $board" GJALLARHORN_PEERS=newest
 step "missing data, troubles and two routers, $newest" tests "($others) & $waiting" GJALLARHORN_PEERS=newest AT_ONCE=4
 step "all other tests, $newest" tests "($others) - $pools - $board - $waiting" GJALLARHORN_PEERS=newest AT_ONCE=4
@@ -235,7 +236,7 @@ step 'two routers and 50 faults' tests 'test(/^two_routers::faults::/)'
 step 'the rules with Prometheus of Debian unstable' env GJALLARHORN_PEERS=newest tests/rig/peers/peer.sh promtool test rules rules/tests/*.yaml
 step 'a quiet fortnight' tests 'test(/^fortnight::nothing_rings/)' GJALLARHORN_DAYS=14
 step '3,072 snapshots of restic' tests 'test(/^many_snapshots/)' GJALLARHORN_DOUBLINGS=8
-step 'coverage beside restic restore, 100 set-ups' tests 'test(/^restore::.*a_hundred_set_ups/)'
+step 'coverage beside restic restore, 100 set-ups' tests 'test(/^restore::/)'
 step 'charts and backups on a Kubernetes API server' tests 'test(/^(charts|backup::kubernetes)::/)'
 needs=$node step 'the rights of pods on a Kubernetes node' tests 'test(/^kubernetes::rights::/)'
 needs=$node step 'Helm on a Kubernetes node' tests 'test(/^kubernetes::(chart|disk_pressure)::/)'
