@@ -58,14 +58,14 @@ pub(super) fn start(
 /// Tells a new break from the return of the servers, during which a finding would advise to change a configuration that is right.
 #[derive(Default)]
 struct Recovery {
-    /// The last finding that counted.
+    /// The last finding that counted, or the restart that followed it.
     cause: Option<ChainBreak>,
     /// How many findings were left out since.
     left_out: u8,
 }
 
 impl Recovery {
-    /// Whether a finding only shows that the servers have just come back.
+    /// Whether a finding may only show that a server restarts, or has just come back.
     fn explains(&mut self, found: Option<ChainBreak>) -> bool {
         let is_expected = match (self.cause, found) {
             (Some(cause), Some(ChainBreak::NotForwarded)) => cause != ChainBreak::NotForwarded,
@@ -77,8 +77,19 @@ impl Recovery {
             self.left_out += 1;
             return true;
         }
+        // A person who repairs a break restarts a server. Only a second question without an answer shows that it is down.
+        let may_be_restart = self.cause.zip(found).is_some_and(|(cause, found)| hides(found, cause));
         *self = Self { cause: found, left_out: 0 };
-        false
+        may_be_restart
+    }
+}
+
+/// Whether a finding is a server that does not answer, and without which an earlier cause cannot be found.
+fn hides(found: ChainBreak, cause: ChainBreak) -> bool {
+    match found {
+        ChainBreak::AlertmanagerDown => cause != found,
+        ChainBreak::PrometheusDown => cause != found && cause != ChainBreak::AlertmanagerDown,
+        _ => false,
     }
 }
 
@@ -137,17 +148,42 @@ mod tests {
     #[test]
     fn a_watchdog_on_its_way_is_no_finding_but_one_that_stays_away_is() {
         let (dead, missing) = (Some(ChainBreak::AlertmanagerDown), Some(ChainBreak::NotForwarded));
-        let findings = [missing, dead, missing, missing, missing, missing, dead, None, missing];
-        assert_eq!(left_out(findings), [false, false, true, true, true, false, false, false, false]);
+        let findings = [dead, missing, missing, missing, missing, missing, None, missing];
+        assert_eq!(left_out(findings), [false, true, true, true, false, false, false, false]);
     }
 
     #[test]
     fn a_prometheus_that_has_just_started_does_not_lack_its_rules() {
         let idle = Some(ChainBreak::NoRules);
         for dead in [Some(ChainBreak::PrometheusDown), Some(ChainBreak::AlertmanagerDown)] {
-            let findings = [idle, idle, dead, idle, idle, idle, idle, idle];
+            let findings = [idle, None, dead, idle, idle, idle, idle, idle];
             assert_eq!(left_out(findings), [false, false, false, true, true, true, false, false]);
         }
+    }
+
+    #[test]
+    fn a_restart_during_a_repair_is_no_new_cause_but_a_server_that_stays_away_is() {
+        use ChainBreak::{AlertmanagerDown, NoRules, NoWatchdog, NotForwarded, PrometheusDown};
+        for (cause, dead) in [
+            (NoRules, PrometheusDown),
+            (NotForwarded, PrometheusDown),
+            (NoWatchdog, PrometheusDown),
+            (NoRules, AlertmanagerDown),
+            (NotForwarded, AlertmanagerDown),
+            (NoWatchdog, AlertmanagerDown),
+            (PrometheusDown, AlertmanagerDown),
+        ] {
+            assert_eq!(
+                left_out([cause, dead, dead, dead].map(Some)),
+                [false, true, false, false],
+                "{cause:?}, {dead:?}"
+            );
+        }
+        // Alertmanager answers again, so the earlier cause is disproved.
+        assert_eq!(left_out([AlertmanagerDown, PrometheusDown].map(Some)), [false, false]);
+
+        let repair = [NoRules, NotForwarded, PrometheusDown, NotForwarded, NotForwarded, NotForwarded, NotForwarded];
+        assert_eq!(left_out(repair.map(Some)), [false, true, true, true, true, true, false]);
     }
 
     #[tokio::test]
