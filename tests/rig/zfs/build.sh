@@ -163,7 +163,8 @@ make_root() {
   chroot "$root" busybox sh -c 'cd /initrd && busybox find . | busybox cpio -o -H newc 2>/dev/null' | gzip -9 >"$dir/initrd.img"
   rm -rf "$root/initrd"
   used=$(du -sm "$root" | cut -f1)
-  mke2fs -q -t ext4 -O ^has_journal -m 0 -d "$root" "$work/root.img" $((used + used / 4 + 256))M >&2
+  # The file is sparse. A guest that becomes a monitoring host needs the free space for Prometheus and Alertmanager.
+  mke2fs -q -t ext4 -O ^has_journal -m 0 -d "$root" "$work/root.img" $((used + used / 4 + 1024))M >&2
   cp "$modules/boot/vmlinuz" "$modules/boot/manifest" "$dir/"
   mv "$work/root.img" "$dir/root.img"
   recipe >"$dir/recipe"
