@@ -20,7 +20,7 @@ tests:
                 action: "On the host of Prometheus: `df -h`. Free some space. Prometheus goes on by itself."
                 description: >-
                   Prometheus has no sample of the last five minutes. Nothing is monitored until it can
-                  write to its disk again.
+                  store samples again.
                 runbook_url: >-
                   /runbooks/PrometheusNotStoring
 

@@ -4,20 +4,26 @@ groups:
     rules:
       - alert: PrometheusNotStoring
         # If its disk is full, Prometheus drops every sample, also those about itself and those of recording rules. Rules are still
-        # evaluated, but find nothing.
+        # evaluated, but find nothing. It also drops every sample while the clock is behind its data. That cause has a label, and so a
+        # wait of its own: otherwise `for` would pass at the moment when the clock is set forward.
         settings: {fixed: it reports that no other alert can work}
         for: 5m
-        expr: absent(up)
+        expr: |-
+          label_replace(absent(up) and on () last_over_time(up[100y] offset -100y1m), "cause", "clock", "", "")
+          or on () absent(up)
         remembered: false
         labels:
           severity: critical
         annotations:
-          summary: "prometheus: stores no data, so no other alert can fire. Check whether its disk is full"
+          summary: >-
+            prometheus: stores no data, so no other alert can fire.
+            {{ if $labels.cause }}Its clock is behind its data, run timedatectl{{ else }}Check whether its disk is full{{ end }}
           over: "prometheus: missing data alert cleared"
           action: >-
-            On the host of Prometheus: `df -h`. Free some space. Prometheus goes on by itself.
+            On the host of Prometheus:
+            {{ if $labels.cause }}`timedatectl`. If the time is wrong, set it.{{ else }}`df -h`. Free some space. Prometheus goes on by itself.{{ end }}
           description: >-
-            Prometheus has no sample of the last five minutes. Nothing is monitored until it can write to its disk again.
+            Prometheus has no sample of the last five minutes. Nothing is monitored until it can store samples again.
           runbook_url: /runbooks/PrometheusNotStoring
 
       - alert: PrometheusNotStoring

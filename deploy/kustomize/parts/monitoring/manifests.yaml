@@ -1475,15 +1475,18 @@ spec:
           severity: warning
       - alert: PrometheusNotStoring
         annotations:
-          action: 'On the host of Prometheus: `df -h`. Free some space. Prometheus goes
-            on by itself.'
+          action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. If the
+            time is wrong, set it.{{else}}`df -h`. Free some space. Prometheus goes on by
+            itself.{{end}}'
           description: Prometheus has no sample of the last five minutes. Nothing is monitored
-            until it can write to its disk again.
+            until it can store samples again.
           over: 'prometheus: missing data alert cleared'
           runbook_url: /runbooks/PrometheusNotStoring
-          summary: 'prometheus: stores no data, so no other alert can fire. Check whether
-            its disk is full'
-        expr: absent(up)
+          summary: 'prometheus: stores no data, so no other alert can fire. {{if $labels.cause}}Its
+            clock is behind its data, run timedatectl{{else}}Check whether its disk is full{{end}}'
+        expr: |-
+          label_replace(absent(up) and on () last_over_time(up[100y] offset -100y1m), "cause", "clock", "", "")
+          or on () absent(up)
         for: 300s
         labels:
           severity: critical

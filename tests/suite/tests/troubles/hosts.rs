@@ -1,4 +1,4 @@
-//! What goes wrong with a host: from a real node_exporter to the phone, and a real Prometheus whose disk is full. Needs root.
+//! What goes wrong with a host: from a real node_exporter to the phone, and a real Prometheus that cannot store. Needs root.
 
 #![expect(clippy::disallowed_methods, reason = "the files that node_exporter reads are changed")]
 
@@ -35,6 +35,12 @@ exec "$2" node_exporter --path.procfs="$1/host/proc" --path.sysfs="$1/host/sys" 
 const PROMETHEUS: &str = r#"
 sed -i "s/PORT/$3/" "$1/prometheus.yml" && mount -t tmpfs -o size=24m tmpfs "$1/data" && exec "$2" prometheus --config.file="$1/prometheus.yml" --storage.tsdb.path="$1/data/tsdb" \
   --query.lookback-delta=10s --web.listen-address=127.0.0.1:"$3"
+"#;
+
+/// Starts Prometheus with the data in the file `samples`.
+const PROMETHEUS_WITH_DATA: &str = r#"
+sed -i "s/PORT/$3/" "$1/prometheus.yml" && "$2" promtool tsdb create-blocks-from openmetrics "$1/samples" "$1/data" &&
+exec "$2" prometheus --config.file="$1/prometheus.yml" --storage.tsdb.path="$1/data" --web.listen-address=127.0.0.1:"$3"
 "#;
 
 /// Starts a line of shell with the folder, the script for peers and a free port as its arguments. Its mounts end with it.
@@ -184,11 +190,8 @@ fn each_trouble_of_a_host_is_one_line_on_the_phone() -> Result<()> {
     check_rings(&world.discord, &[STATES.as_slice(), &EVENTS].concat())
 }
 
-/// It drops what it scrapes, so its own metrics cannot tell that its disk is full.
-#[test]
-#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
-fn a_prometheus_without_disk_space_says_that_no_alert_can_fire() -> Result<()> {
-    let folder = temporary()?;
+/// Starts a Prometheus in `folder` that has the rules about itself, with a short wait.
+fn start_prometheus(script: &str, folder: &TempDir) -> Result<(Running, u16)> {
     let path = |name: &str| -> PathBuf { folder.path().join(name) };
     fs::create_dir(path("data"))?;
     let rules = fs::read_to_string(checkout().join("rules/essential/prometheus.yaml"))?;
@@ -197,16 +200,46 @@ fn a_prometheus_without_disk_space_says_that_no_alert_can_fire() -> Result<()> {
 rule_files: [rules.yaml]
 scrape_configs: [{job_name: itself, static_configs: [{targets: ['127.0.0.1:PORT']}]}]";
     fs::write(path("prometheus.yml"), config)?;
-    let (prometheus, port) = start(PROMETHEUS, &folder, "/-/ready")?;
+    start(script, folder, "/-/ready")
+}
+
+fn fires(alerts: &str) -> bool {
+    alerts.contains("PrometheusNotStoring") && alerts.contains("firing")
+}
+
+/// It drops what it scrapes, so its own metrics cannot tell that its disk is full.
+#[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
+fn a_prometheus_without_disk_space_says_that_no_alert_can_fire() -> Result<()> {
+    let folder = temporary()?;
+    let (prometheus, port) = start_prometheus(PROMETHEUS, &folder)?;
     let alerts = || Some(http::get(&format!("http://127.0.0.1:{port}/api/v1/alerts")).ok()?.text());
-    let fires = |text: &String| text.contains("PrometheusNotStoring") && text.contains("firing");
     let up = format!("http://127.0.0.1:{port}/api/v1/query?query=up");
     let is_stored = || http::get(&up).is_ok_and(|reply| reply.text().contains("itself"));
     until("samples and no alert", DEFAULT_TIMEOUT, || alerts().filter(|text| is_stored() && !fires(text)))?;
 
     on_disk(&prometheus, &folder, "cat /dev/zero >\"$1/data/full\" || true")?;
-    until("the alert", DEFAULT_TIMEOUT, || alerts().filter(fires))?;
+    let alert = until("the alert", DEFAULT_TIMEOUT, || alerts().filter(|text| fires(text)))?;
+    ensure!(alert.contains("its disk is full") && !alert.contains("clock"), "{alert}");
     on_disk(&prometheus, &folder, "rm \"$1/data/full\"")?;
     until("its end", DEFAULT_TIMEOUT, || alerts().filter(|text| !fires(text)))?;
+    Ok(())
+}
+
+/// Prometheus drops samples that are older than its data. The label gives this fault a wait of its own, which ends when the clock is set.
+#[test]
+#[ignore = "needs root, Prometheus, Alertmanager and postfix"]
+fn a_prometheus_whose_clock_is_behind_its_data_names_the_clock() -> Result<()> {
+    const YEAR: u64 = 365 * 86_400;
+    // The clock of a host without a battery is minutes behind, or in 1970.
+    for behind in [1200, 57 * YEAR] {
+        let folder = temporary()?;
+        fs::write(folder.path().join("samples"), format!("up{{job=\"node\"}} 1 {}\n# EOF\n", unix_now() + behind))?;
+        let (_prometheus, port) = start_prometheus(PROMETHEUS_WITH_DATA, &folder)?;
+        let alerts = || Some(http::get(&format!("http://127.0.0.1:{port}/api/v1/alerts")).ok()?.text());
+        let alert = until("the alert", DEFAULT_TIMEOUT, || alerts().filter(|text| fires(text)))?;
+        ensure!(alert.contains(r#""cause":"clock""#) && alert.contains("Its clock is behind"), "{alert}");
+        ensure!(!alert.contains("disk"), "{alert}");
+    }
     Ok(())
 }
