@@ -274,7 +274,7 @@ groups:
         {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
         {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
       condition: backup_last_files == 0 or backup_last_size_bytes == 0
-      description: The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete the last good one.
+      description: The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete the last good one.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}empty backup alert cleared'
       runbook_url: /runbooks/BackupEmpty
@@ -422,7 +422,7 @@ groups:
         Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
         {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
       condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0
-      description: Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or somebody who should not have access.
+      description: Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script or an intruder.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost
@@ -438,7 +438,7 @@ groups:
         Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
         {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
       condition: increase(backup_lost_total[1d]) > 0
-      description: Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or somebody who should not have access.
+      description: Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script or an intruder.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{$labels.target}}: {{with $labels.item}}{{reReplaceAll "^(.{28}).{3,}$" "$1…" .}}, {{end}}lost backup alert cleared'
       runbook_url: /runbooks/BackupLost

@@ -216,7 +216,7 @@ groups:
     annotations:
       action: 'Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board may have to show it first, in its firmware settings.'
       condition: house_ecc_reported == 0
-      description: The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that were corrected nor those that were not.
+      description: The memory has ECC, which corrects errors. Without the driver the kernel reports no error, corrected or not.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: memory driver alert cleared'
       runbook_url: /runbooks/EccNotReported
@@ -228,7 +228,7 @@ groups:
       alert_id: ''
       severity: critical
     annotations:
-      action: 'Look whether the whole house is without power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty: `systemctl poweroff`.'
+      action: 'Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks before the battery is empty: `systemctl poweroff`.'
       condition: house_ups_status{status="OB"} == 1
       description: The UPS supplies its devices from the battery. When that is empty, they stop without a warning.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="MainsLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

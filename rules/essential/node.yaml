@@ -127,7 +127,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Choose one lowercase name and set it on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when the node leaves and joins again (runbook).'
+      action: 'Set one lowercase name on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when the node leaves and joins again (runbook).'
       condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"}) == 0
       description: Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="NodeHostnameMismatch",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

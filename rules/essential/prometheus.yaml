@@ -104,8 +104,8 @@ groups:
     labels:
       severity: critical
     annotations:
-      action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. If the time is wrong, set it.{{else}}`df -h`. Free some space. Prometheus goes on by itself.{{end}}'
-      description: Prometheus has no sample of the last five minutes. Nothing is monitored until it can store samples again.
+      action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. Correct the time.{{else}}`df -h`. Free some space.{{end}}'
+      description: Prometheus has no sample of the last five minutes. Nothing is monitored.
       over: 'prometheus: missing data alert cleared'
       runbook_url: /runbooks/PrometheusNotStoring
       summary: 'prometheus: stores no data, so no other alert can fire. {{if $labels.cause}}Its clock is behind its data, run timedatectl{{else}}Check whether its disk is full{{end}}'
@@ -130,7 +130,7 @@ groups:
       alert_id: ''
       severity: warning
     annotations:
-      action: 'Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare the token on both sides: `gjallarhorn-router check`.'
+      action: 'Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens: `gjallarhorn-router check`.'
       condition: increase(alertmanager_notifications_failed_total[10m]) > 0
       description: Alertmanager has failed to deliver by {{$labels.integration}} for 15 min. It keeps trying.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="AlertmanagerNotSending",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'

@@ -240,7 +240,7 @@ groups:
     annotations:
       action: 'See what the exporter looks for: `gjallarhorn-exporter discover`.'
       condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0
-      description: The exporter monitored this on the host before and does not find it now. It was removed, or a container does not see the host's files.
+      description: The exporter monitored this on the host before and no longer finds it. It was removed, or a container does not see the host's files.
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="warning",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: missing {{$labels.role}} role alert cleared'
       runbook_url: /runbooks/RoleMissing
@@ -298,7 +298,7 @@ groups:
     annotations:
       action: 'Check for a kernel crash: `dmesg -T | grep -iE ''oops|BUG|killed''`. If there is none: `systemctl restart gjallarhorn-exporter`.'
       condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1
-      description: 'The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after a kernel crash it would hang.'
+      description: 'The child process that makes the kernel calls is gone. The exporter does not start a new one: after a kernel crash it would hang.'
       evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})` $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime .Labels.since)}}{{end}}'
       over: '{{stripPort $labels.instance}}: {{$labels.role}} {{$labels.source}}, dead helper alert cleared'
       runbook_url: /runbooks/SourceLost

@@ -80,7 +80,7 @@ tests:
                 Look whether the folder that is backed up is mounted and has files in it. Then start the backup by hand. Do not delete
                 older backups until then.
               description: >-
-                The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete
+                The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete
                 the last good one.
               condition: 'backup_last_files == 0 or backup_last_size_bytes == 0'
               runbook_url: /runbooks/BackupEmpty
@@ -93,7 +93,7 @@ tests:
                 Look whether the folder that is backed up is mounted and has files in it. Then start the backup by hand. Do not delete
                 older backups until then.
               description: >-
-                The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete
+                The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete
                 the last good one.
               condition: 'backup_last_files == 0 or backup_last_size_bytes == 0'
               runbook_url: /runbooks/BackupEmpty

@@ -100,8 +100,8 @@ tests:
               action: >-
                 Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup.
               description: >-
-                Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
-                script, or somebody who should not have access.
+                Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script
+                or an intruder.
               condition: 'backup_last_success_timestamp_seconds == 0 and backup_lost_total > 0'
               runbook_url: /runbooks/BackupLost
           - exp_labels: {severity: warning, job: gjallarhorn-exporter, instance: odin, target: home}
@@ -112,8 +112,8 @@ tests:
               action: >-
                 Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup.
               description: >-
-                Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a
-                script, or somebody who should not have access.
+                Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script
+                or an intruder.
               condition: 'increase(backup_lost_total[1d]) > 0'
               runbook_url: /runbooks/BackupLost
     promql_expr_test:

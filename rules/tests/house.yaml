@@ -44,8 +44,8 @@ tests:
                 Load the driver for the memory controller: `modprobe amd64_edac` on AMD; the runbook has those for Intel. A board
                 may have to show it first, in its firmware settings.
               description: >-
-                The memory has ECC, which corrects errors. Without the driver the kernel reports none of them, neither those that
-                were corrected nor those that were not.
+                The memory has ECC, which corrects errors. Without the driver the kernel reports no error, corrected or
+                not.
               condition: 'house_ecc_reported == 0'
               runbook_url: /runbooks/EccNotReported
       - {alertname: EccNotReported, eval_time: 2h, exp_alerts: []}
@@ -79,7 +79,7 @@ tests:
                 over: "rack: power cut alert cleared"
                 <<: &mains
                   action: >-
-                    Look whether the whole house is without power or only a fuse is out. If it lasts, shut down servers with disks
+                    Check whether the whole house has no power or only a fuse is out. If it lasts, shut down servers with disks
                     before the battery is empty: `systemctl poweroff`.
                   description: >-
                     The UPS supplies its devices from the battery. When that is empty, they stop without a warning.

@@ -28,8 +28,8 @@ tests:
               <<: &supply
                 over: "pi-ui: power supply alert cleared"
                 action: >-
-                  Use a short, thick cable and the official power supply for this board. If it must keep running until then,
-                  unplug USB disks: they draw the most power.
+                  Use a short, thick cable and the official power supply for this board. Until then, unplug
+                  USB disks: they draw the most power.
                 description: >-
                   The board gets less than 4.63 V instead of 5 V. The CPU slows down to cope; a deeper drop corrupts the SD
                   card or resets the board.

@@ -17,10 +17,10 @@ tests:
               summary: "prometheus: stores no data, so no other alert can fire. Check whether its disk is full"
               <<: &prometheus_not_storing
                 over: "prometheus: missing data alert cleared"
-                action: "On the host of Prometheus: `df -h`. Free some space. Prometheus goes on by itself."
+                action: "On the host of Prometheus: `df -h`. Free some space."
                 description: >-
-                  Prometheus has no sample of the last five minutes. Nothing is monitored until it can
-                  store samples again.
+                  Prometheus has no sample of the last five minutes. Nothing is
+                  monitored.
                 runbook_url: >-
                   /runbooks/PrometheusNotStoring
 
@@ -68,7 +68,7 @@ tests:
                 over: "pi-1: Alertmanager webhook, failed messages alert cleared"
                 action: >-
                   Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router,
-                  compare the token on both sides: `gjallarhorn-router check`.
+                  compare both tokens: `gjallarhorn-router check`.
                 description: "Alertmanager has failed to deliver by webhook for 15 min. It keeps trying."
                 condition: 'increase(alertmanager_notifications_failed_total[10m]) > 0'
                 runbook_url: >-

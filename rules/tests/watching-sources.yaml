@@ -92,7 +92,7 @@ tests:
               over: "pi-2: missing quorum role alert cleared"
               action: "See what the exporter looks for: `gjallarhorn-exporter discover`."
               description: >-
-                The exporter monitored this on the host before and does not find it now. It was removed, or a container does
+                The exporter monitored this on the host before and no longer finds it. It was removed, or a container does
                 not see the host's files.
               condition: 'gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance, role) gjallarhorn_role_active == 0'
               runbook_url: /runbooks/RoleMissing
@@ -280,7 +280,7 @@ tests:
                 Check for a kernel crash: `dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none: `systemctl restart
                 gjallarhorn-exporter`.
               description: >-
-                The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after
+                The child process that makes the kernel calls is gone. The exporter does not start a new one: after
                 a kernel crash it would hang.
               condition: 'max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"}) == 1'
               runbook_url: /runbooks/SourceLost

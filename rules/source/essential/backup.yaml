@@ -209,7 +209,7 @@ groups:
             {{- else }}Look whether the folder that is backed up is mounted and has files in it.{{ end }} Then start the backup by hand. Do not delete older
             backups until then.
           description: >-
-            The backup tool reported success, but there is nothing to restore from the newest backup. Clean-up jobs may soon delete the
+            The backup tool reported success, but the newest backup has nothing to restore. Clean-up jobs may soon delete the
             last good one.
           runbook_url: /runbooks/BackupEmpty
 
@@ -455,8 +455,7 @@ groups:
             Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
             {{- if $labels.item }}, or add it to `retired` of the target{{ end }}.
           description: &lost_description >-
-            Backups that were there are not there any more. Clean-up jobs keep the newest one, so this was a person, a mistake in a script, or
-            somebody who should not have access.
+            Backups have disappeared. Clean-up jobs keep the newest one, so the cause is a person, a faulty script or an intruder.
           runbook_url: /runbooks/BackupLost
       - alert: BackupLost
         # The newest one was deleted within the last day, and older ones are left.

@@ -57,7 +57,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: hostname alert cleared
           action: >-
-            Choose one lowercase name and set it on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when
+            Set one lowercase name on the host: `hostnamectl set-hostname NAME`. The name in the cluster changes only when
             the node leaves and joins again (runbook).
           description: >-
             Kubernetes knows a node by its name. With two names it registers twice, or loses its volumes and certificates.

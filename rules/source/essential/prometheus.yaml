@@ -21,9 +21,9 @@ groups:
           over: "prometheus: missing data alert cleared"
           action: >-
             On the host of Prometheus:
-            {{ if $labels.cause }}`timedatectl`. If the time is wrong, set it.{{ else }}`df -h`. Free some space. Prometheus goes on by itself.{{ end }}
+            {{ if $labels.cause }}`timedatectl`. Correct the time.{{ else }}`df -h`. Free some space.{{ end }}
           description: >-
-            Prometheus has no sample of the last five minutes. Nothing is monitored until it can store samples again.
+            Prometheus has no sample of the last five minutes. Nothing is monitored.
           runbook_url: /runbooks/PrometheusNotStoring
 
       - alert: PrometheusNotStoring
@@ -73,7 +73,7 @@ groups:
           over: >-
             {{ stripPort $labels.instance }}: Alertmanager {{ $labels.integration }}, failed messages alert cleared
           action: >-
-            Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare the token on both sides:
+            Read the reason: `journalctl -u prometheus-alertmanager -n 50`. If it is the router, compare both tokens:
             `gjallarhorn-router check`.
           description: >-
             Alertmanager has failed to deliver by {{ $labels.integration }} for ${for}. It keeps trying.

@@ -139,7 +139,7 @@ groups:
           action: >-
             See what the exporter looks for: `gjallarhorn-exporter discover`.
           description: >-
-            The exporter monitored this on the host before and does not find it now. It was removed, or a container does not see
+            The exporter monitored this on the host before and no longer finds it. It was removed, or a container does not see
             the host's files.
           runbook_url: /runbooks/RoleMissing
 
@@ -267,7 +267,7 @@ groups:
             Check for a kernel crash: `dmesg -T | grep -iE 'oops|BUG|killed'`. If there is none:
             `systemctl restart gjallarhorn-exporter`.
           description: >-
-            The child process that makes the kernel calls is gone. The exporter does not start a new one by itself: after a kernel
+            The child process that makes the kernel calls is gone. The exporter does not start a new one: after a kernel
             crash it would hang.
           runbook_url: /runbooks/SourceLost
 

@@ -999,8 +999,7 @@ spec:
             settings.'
           condition: house_ecc_reported == 0
           description: The memory has ECC, which corrects errors. Without the driver the
-            kernel reports none of them, neither those that were corrected nor those that
-            were not.
+            kernel reports no error, corrected or not.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="EccNotReported",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -1016,8 +1015,8 @@ spec:
           severity: warning
       - alert: MainsLost
         annotations:
-          action: 'Look whether the whole house is without power or only a fuse is out.
-            If it lasts, shut down servers with disks before the battery is empty: `systemctl
+          action: 'Check whether the whole house has no power or only a fuse is out. If
+            it lasts, shut down servers with disks before the battery is empty: `systemctl
             poweroff`.'
           condition: house_ups_status{status="OB"} == 1
           description: The UPS supplies its devices from the battery. When that is empty,
@@ -1368,9 +1367,8 @@ spec:
           severity: warning
       - alert: NodeHostnameMismatch
         annotations:
-          action: 'Choose one lowercase name and set it on the host: `hostnamectl set-hostname
-            NAME`. The name in the cluster changes only when the node leaves and joins again
-            (runbook).'
+          action: 'Set one lowercase name on the host: `hostnamectl set-hostname NAME`.
+            The name in the cluster changes only when the node leaves and joins again (runbook).'
           condition: min by (job, instance) (node_conformity_ok{check=~"hostname_file|hostname_node|hostname_valid"})
             == 0
           description: Kubernetes knows a node by its name. With two names it registers
@@ -1412,7 +1410,7 @@ spec:
       - alert: PiUnderVoltage
         annotations:
           action: 'Use a short, thick cable and the official power supply for this board.
-            If it must keep running until then, unplug USB disks: they draw the most power.'
+            Until then, unplug USB disks: they draw the most power.'
           condition: increase(rpi_throttle_events_total{condition="under_voltage"}[10m])
             > 0 or rpi_throttle_active{condition="under_voltage"} == 1
           description: The board gets less than 4.63 V instead of 5 V. The CPU slows down
@@ -1475,11 +1473,9 @@ spec:
           severity: warning
       - alert: PrometheusNotStoring
         annotations:
-          action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. If the
-            time is wrong, set it.{{else}}`df -h`. Free some space. Prometheus goes on by
-            itself.{{end}}'
-          description: Prometheus has no sample of the last five minutes. Nothing is monitored
-            until it can store samples again.
+          action: 'On the host of Prometheus: {{if $labels.cause}}`timedatectl`. Correct
+            the time.{{else}}`df -h`. Free some space.{{end}}'
+          description: Prometheus has no sample of the last five minutes. Nothing is monitored.
           over: 'prometheus: missing data alert cleared'
           runbook_url: /runbooks/PrometheusNotStoring
           summary: 'prometheus: stores no data, so no other alert can fire. {{if $labels.cause}}Its
@@ -1515,8 +1511,8 @@ spec:
         annotations:
           action: 'Read the reason: `kubectl -n $(kubectl get prometheus -A -o jsonpath=''{.items[0].metadata.namespace}'')
             logs -l app.kubernetes.io/name=alertmanager --tail 50`. If it is the router,
-            compare the token on both sides: `kubectl -n gjallarhorn exec gjallarhorn-router-0
-            -- /gjallarhorn-router check --allow-unauthenticated`.'
+            compare both tokens: `kubectl -n gjallarhorn exec gjallarhorn-router-0 -- /gjallarhorn-router
+            check --allow-unauthenticated`.'
           condition: increase(alertmanager_notifications_failed_total[10m]) > 0
           description: Alertmanager has failed to deliver by {{$labels.integration}} for
             15 min. It keeps trying.
@@ -1887,8 +1883,8 @@ spec:
             /host`.'
           condition: gjallarhorn_role_expected{role!="zfs"} == 1 and on (job, instance,
             role) gjallarhorn_role_active == 0
-          description: The exporter monitored this on the host before and does not find
-            it now. It was removed, or a container does not see the host's files.
+          description: The exporter monitored this on the host before and no longer finds
+            it. It was removed, or a container does not see the host's files.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="RoleMissing",severity="warning",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -1976,7 +1972,7 @@ spec:
           condition: max by (job, instance, role, source) (gjallarhorn_source_state{state="lost"})
             == 1
           description: 'The child process that makes the kernel calls is gone. The exporter
-            does not start a new one by itself: after a kernel crash it would hang.'
+            does not start a new one: after a kernel crash it would hang.'
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="SourceLost",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -2876,8 +2872,8 @@ spec:
             {{$files:=query (printf `last_over_time(backup_last_files{instance=%q,target=%q,item=%q}[1h]) > 0` $labels.instance $labels.target $labels.item) -}}
             {{if $files}}Read the log of the job that writes the files, such as the dump of a database.{{else}}Look whether the folder that is backed up is mounted and has files in it.{{end}} Then start the backup by hand. Do not delete older backups until then.
           condition: backup_last_files == 0 or backup_last_size_bytes == 0
-          description: The backup tool reported success, but there is nothing to restore
-            from the newest backup. Clean-up jobs may soon delete the last good one.
+          description: The backup tool reported success, but the newest backup has nothing
+            to restore. Clean-up jobs may soon delete the last good one.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupEmpty",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3075,9 +3071,8 @@ spec:
             {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
           condition: backup_last_success_timestamp_seconds == 0 and backup_lost_total >
             0
-          description: Backups that were there are not there any more. Clean-up jobs keep
-            the newest one, so this was a person, a mistake in a script, or somebody who
-            should not have access.
+          description: Backups have disappeared. Clean-up jobs keep the newest one, so the
+            cause is a person, a faulty script or an intruder.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="critical",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
@@ -3098,9 +3093,8 @@ spec:
             Stop clean-up jobs (`prune`, `forget`), then find out who deleted them. If you did it on purpose: start a new backup
             {{- if $labels.item}}, or add it to `retired` of the target{{end}}.
           condition: increase(backup_lost_total[1d]) > 0
-          description: Backups that were there are not there any more. Clean-up jobs keep
-            the newest one, so this was a person, a mistake in a script, or somebody who
-            should not have access.
+          description: Backups have disappeared. Clean-up jobs keep the newest one, so the
+            cause is a person, a faulty script or an intruder.
           evidence: '{{range printf `topk(1,gjallarhorn:evidence{alertname="BackupLost",severity="warning",alert_id=%q})`
             $labels.alert_id|query}}{{printf .Labels.format .Value .Labels.alert_id (toTime
             .Labels.since)}}{{end}}'
