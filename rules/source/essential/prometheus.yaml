@@ -5,7 +5,8 @@ groups:
       - alert: PrometheusNotStoring
         # If its disk is full, Prometheus drops every sample, also those about itself and those of recording rules. Rules are still
         # evaluated, but find nothing. It also drops every sample while the clock is behind its data. That cause has a label, and so a
-        # wait of its own: otherwise `for` would pass at the moment when the clock is set forward.
+        # wait of its own: otherwise `for` would pass at the moment when the clock is set forward. The range reaches from
+        # a minute after the evaluation, so that it misses a scrape that has just ended, to 100 years later, for a clock in 1970.
         settings: {fixed: it reports that no other alert can work}
         for: 5m
         expr: |-
