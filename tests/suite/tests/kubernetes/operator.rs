@@ -37,8 +37,13 @@ fn the_operator_configures_prometheus_from_the_chart() -> Result<()> {
     node.shell("kubectl -n gjallarhorn delete pod -l app.kubernetes.io/component=exporter")?;
     set_pool(&node, "healed")?;
     until("the end of the alert", PODS, || {
-        let alerts = prometheus(&node, "alerts").ok()?.to_string();
-        (!alerts.contains("ZfsPoolDegraded")).then_some(())
+        let reply = prometheus(&node, "alerts").ok()?;
+        let alerts = reply["alerts"].as_array()?;
+        let named = |name: &str| alerts.iter().find(|alert| alert["labels"]["alertname"] == name);
+        // Watchdog lists the alerts that have ended, each with the reason.
+        let evidence = named("Watchdog")?["annotations"]["evidence"].as_str()?;
+        let is_healthy = evidence.lines().any(|line| line.starts_with("healthy ") && line.contains("ZfsPoolDegraded"));
+        (is_healthy && named("ZfsPoolDegraded").is_none()).then_some(())
     })?;
 
     let objects = node.shell("kubectl get podmonitor,prometheusrule -n gjallarhorn -o name")?;
