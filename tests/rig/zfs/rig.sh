@@ -116,11 +116,25 @@ start() {
   mkfifo "$dir/port.in" "$dir/port.out"
   [ "$init" != systemd ] || cp --sparse=always "$image/root.img" "$dir/root.img"
   declare -p image ports disks size mem smp accel lifetime init smart >"$dir/machine"
-  launch
-  await_ready || { "$here/rig.sh" stop "$dir"; fail 125 "the guest never got ready; the end of its console is above"; }
+  boot || { "$here/rig.sh" stop "$dir"; fail 125 "the guest never got ready; the end of its console is above"; }
 }
 
 await_ready() { await "$dir/ctl/ready" 900 || { tail -n 20 "$dir/console" >&2; return 1; }; }
+
+# Under emulation, Linux rarely panics while it patches its own code at the start. If it has loaded no module yet, neither ZFS nor
+# a tested program has run, so the guest gets a second try.
+boot() {
+  local earlier
+  touch "$dir/console"
+  earlier=$(stat -c %s "$dir/console")
+  launch
+  if (await_ready); then return; fi
+  if alive "$dir" || ! grep -aq 'Modules linked in:\s*$' <(tail -c +$((earlier + 1)) "$dir/console"); then return 1; fi
+  echo "rig.sh: Linux crashed before it loaded a module; starting the guest again" >&2
+  truncate -s "$earlier" "$dir/console"
+  launch
+  await_ready
+}
 
 # A new qemu, because a reset of the old one can stall Linux 6.1 for many minutes.
 reboot() {
@@ -131,8 +145,7 @@ reboot() {
   timeout 900 tail --pid="$pid" -f /dev/null || fail 125 "the guest does not stop"
   # shellcheck source=/dev/null # the variables of `start`
   . "$dir/machine"
-  launch
-  await_ready || fail 125 "the guest did not come back; the end of its console is above"
+  boot || fail 125 "the guest did not come back; the end of its console is above"
 }
 
 await() { # FILE SECONDS: it exists before the time is up, while the guest lives
