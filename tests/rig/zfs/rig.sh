@@ -121,8 +121,8 @@ start() {
 
 await_ready() { await "$dir/ctl/ready" 900 || { tail -n 20 "$dir/console" >&2; return 1; }; }
 
-# Under emulation, Linux rarely panics while it patches its own code at the start. If it has loaded no module yet, neither ZFS nor
-# a tested program has run, so the guest gets a second try.
+# Starts the guest and waits for it. An emulated Linux sometimes crashes in its first seconds. If it has loaded no module by then,
+# neither ZFS nor a tested program has run, so the guest is started once more.
 boot() {
   local earlier
   touch "$dir/console"
