@@ -158,11 +158,7 @@ impl Running {
             if found.is_some() {
                 return Some(found);
             }
-            let ended = matches!(self.child.try_wait(), Ok(Some(_)));
-            ended.then(|| {
-                self.read_remaining_output();
-                check(self)
-            })
+            self.has_ended().then(|| check(self))
         });
         match found {
             Ok(Some(found)) => Ok(found),
@@ -210,9 +206,13 @@ impl Running {
         Ok(status)
     }
 
-    /// Whether it has ended.
+    /// Whether it has ended. If so, the log has all of its output.
     pub fn has_ended(&mut self) -> bool {
-        matches!(self.child.try_wait(), Ok(Some(_)))
+        let has_ended = matches!(self.child.try_wait(), Ok(Some(_)));
+        if has_ended {
+            self.read_remaining_output();
+        }
+        has_ended
     }
 
     /// Waits until all output of an ended program was read.
@@ -242,6 +242,14 @@ mod tests {
         let mut running = shell("echo one; echo two >&2");
         assert!(running.ended(DEFAULT_TIMEOUT).unwrap().success());
         assert!(running.log().contains("one\n") && running.log().contains("two\n"));
+    }
+
+    #[test]
+    fn the_log_of_an_ended_program_is_complete() {
+        // The last line arrives late, as it does on a busy machine.
+        let mut running = shell("(sleep 0.5; echo last) &");
+        until("its end", DEFAULT_TIMEOUT, || running.has_ended().then_some(())).unwrap();
+        assert_eq!(running.log(), "last\n");
     }
 
     #[test]
