@@ -100,8 +100,8 @@ fn select<'a>(
     max_single: usize,
 ) -> Selection<'a> {
     let is_ready = |candidate: &Candidate<'_>| candidate.pending.ready_at <= now;
-    let Some(priority) = candidates.iter().filter(|candidate| is_ready(candidate)).map(Candidate::priority).min()
-    else {
+    let ready = candidates.iter().filter(|candidate| is_ready(candidate));
+    let Some(priority) = ready.map(|candidate| candidate.priority(now)).min() else {
         return Selection { kind: Kind::Edit, candidates: Vec::new() };
     };
     let (infos, others): (Vec<_>, Vec<_>) = candidates.into_iter().partition(Candidate::is_info);
@@ -110,11 +110,11 @@ fn select<'a>(
     }
     let mut ready: Vec<_> = others.into_iter().filter(is_ready).collect();
     ready.sort_by_key(|candidate| (candidate.pending.since, candidate.id));
-    if let Some(digest) = digest_for(&ready, priority, target_state, max_single) {
+    if let Some(digest) = digest_for(&ready, priority, target_state, now, max_single) {
         ready.retain(|candidate| fits(candidate, digest));
         return Selection { kind: Kind::Digest(digest), candidates: ready };
     }
-    ready.retain(|candidate| candidate.priority() == priority);
+    ready.retain(|candidate| candidate.priority(now) == priority);
     // New notifications and retries alternate, so that neither has to wait for all of the other.
     let is_next = |candidate: &Candidate<'_>| candidate.is_retry() != target_state.last_was_retry;
     let index = ready.iter().position(is_next).unwrap_or(0);
@@ -127,6 +127,7 @@ fn digest_for(
     ready: &[Candidate<'_>],
     priority: Priority,
     target_state: &TargetState,
+    now: Timestamp,
     max_single: usize,
 ) -> Option<Digest> {
     let digest = match priority {
@@ -134,12 +135,14 @@ fn digest_for(
         Priority::Resolved => Digest::Resolved,
         Priority::Low => Digest::Changes,
     };
-    let count = ready.iter().filter(|candidate| candidate.priority() == priority && fits(candidate, digest)).count();
-    if count > max_single {
+    let has_priority = |candidate: &&Candidate<'_>| candidate.priority(now) == priority;
+    let count = |digest| ready.iter().filter(has_priority).filter(|candidate| fits(candidate, digest)).count();
+    // A change has any priority if a new message waits behind it.
+    if let Some(digest) = [digest, Digest::Changes].into_iter().find(|digest| count(*digest) > max_single) {
         return Some(digest);
     }
     let held = || ready.iter().filter(|candidate| fits(candidate, Digest::Held));
-    if held().count() > 1 && held().any(|candidate| candidate.priority() == priority) {
+    if held().count() > 1 && held().any(|candidate| has_priority(&candidate)) {
         return Some(Digest::Held);
     }
     let fired_before_target = |candidate: &&Candidate<'_>| {
@@ -183,8 +186,12 @@ struct Selection<'a> {
 }
 
 impl Candidate<'_> {
-    fn priority(&self) -> Priority {
-        self.pending.priority(self.group.open)
+    /// An edit is as urgent as the new message that waits behind it, once that is due.
+    fn priority(&self, now: Timestamp) -> Priority {
+        match self.pending.followed_by {
+            Some((due_at, priority)) if due_at <= now => priority,
+            _ => self.pending.priority(self.group.open),
+        }
     }
 
     /// Since when a person waits for it.

@@ -42,6 +42,8 @@ pub(crate) struct Pending {
     pub(crate) held: bool,
     /// Why a fallback is sent it.
     pub(crate) unaccepted: Option<Unaccepted>,
+    /// The new message that is sent only after this edit: when it is due, and its priority.
+    pub(crate) followed_by: Option<(Timestamp, Priority)>,
 }
 
 /// An alert that the other targets have not accepted.
@@ -64,10 +66,19 @@ pub(crate) enum Priority {
 
 impl Pending {
     fn new(kind: Kind, severity: Severity, since: Timestamp) -> Self {
-        let ready_at = Timestamp::default();
-        let (main_message, send_separately, held) = (false, false, false);
-        let (announced, failures, unaccepted) = (0, 0, None);
-        Self { kind, severity, main_message, since, ready_at, announced, failures, send_separately, held, unaccepted }
+        Self {
+            kind,
+            severity,
+            main_message: false,
+            since,
+            ready_at: Timestamp::default(),
+            announced: 0,
+            failures: 0,
+            send_separately: false,
+            held: false,
+            unaccepted: None,
+            followed_by: None,
+        }
     }
 
     /// The priority. `open` says whether the group still fires.
@@ -213,7 +224,9 @@ fn update(
     match new_message(group, delivery, can.edit && delivery.main_message.is_none()).map(hold) {
         // While the new message is held back, the main message is edited.
         Some(message) if message.ready_at.since(message.since) > SHORT_WAIT => {
-            edit.filter(|edit| can.edit || edit.ready_at < message.ready_at).or(Some(message))
+            let followed_by = Some((message.ready_at, message.priority(group.open)));
+            let earlier = edit.filter(|edit| edit.ready_at < message.ready_at);
+            Some(earlier.map_or(message, |edit| Pending { followed_by, ..edit }))
         }
         Some(message) => Some(message),
         None => edit,

@@ -148,3 +148,13 @@ fn invented_hosts_do_not_end_a_new_maintenance() {
     world.receive(hook("a", &[critical("tank")]));
     assert_eq!(world.deliver_all(&discord()), []);
 }
+
+#[test]
+fn a_critical_that_it_held_goes_before_warnings_if_the_target_is_behind() {
+    let mut world = World::new(policy());
+    world.receive(hook("a", &[warning("tank")])).deliver_all(&discord());
+    maintain(&mut world, "odin", 30);
+    world.wait(MINUTE).receive(hook("a", &[warning("tank"), critical("usb")]));
+    world.wait(30 * MINUTE).receive(hook("b", &[warning("backup")]));
+    assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Escalated, Kind::Firing]);
+}

@@ -472,3 +472,13 @@ fn a_silent_message_after_a_digest_gets_its_end() {
     let steps = [hook(1, 4), Step::Wait { seconds: 4000 }, hook(1, 12), digest, hook(0, 12), hook(1, 1)];
     run(Policy { inhibit_rules: in_circles(), ..policy() }, &steps);
 }
+
+/// A critical alert joins a group in which another one has just lost the alert that explained it.
+#[test]
+fn an_edit_before_a_critical_alert_does_not_let_infos_go_first() {
+    let hook = |group, flips| Step::Hook { group, flips, left_out: 0, truncated: 0, same_start: false };
+    let mut steps = vec![Step::Hook { group: 1, flips: 6, left_out: 0, truncated: 1, same_start: false }, hook(0, 5)];
+    steps.extend([Step::Ask { target: 0, answer: Answer::Takes }, Step::Wait { seconds: 30 }]);
+    steps.extend([hook(0, 5), hook(1, 1), hook(3, 8), Step::Wait { seconds: 20_000 }]);
+    run(Policy { inhibit_rules: in_circles(), ..policy() }, &steps);
+}

@@ -108,3 +108,41 @@ fn the_message_of_the_morning_has_buttons() {
     assert_eq!(labels, ["All alerts", "First: Details", "First: I'm on it", "First: Silence 4 h"]);
     assert_eq!(links[0].url, "https://home.example.org/alerts/");
 }
+
+#[test]
+fn a_held_warning_goes_before_infos_if_the_target_is_behind() {
+    for (wait, expected) in [
+        (2 * HOUR, &[Kind::Digest(Digest::Infos), Kind::Edit][..]),
+        (UNTIL_MORNING, &[Kind::Edit, Kind::Joined, Kind::Digest(Digest::Infos)]),
+    ] {
+        let mut world = World::new(night());
+        world.receive(hook("a", &[critical("tank")])).deliver_all(&discord());
+        world.wait(MINUTE).receive(hook("a", &[critical("tank"), warning("usb")])).receive(hook("b", &[info("usb")]));
+        assert_eq!(world.wait(wait).deliver_all(&discord()), expected);
+    }
+}
+
+#[test]
+fn a_held_warning_does_not_wait_for_the_interval_between_edits() {
+    let mut world = World::new(Policy { quiet_hours: QuietHours { from: 0, until: 3 * 3600 }, ..policy() });
+    world.receive(hook("a", &[critical("tank")])).deliver_all(&discord());
+    world.wait(MINUTE).receive(hook("a", &[critical("tank"), warning("usb")]));
+    assert_eq!(world.wait(49 * MINUTE - 2).deliver_next(&discord()).kind, Kind::Edit);
+    world.receive(hook("a", &[critical("tank"), warning("usb"), info("backup")]));
+    assert_eq!(world.wait(2).deliver_next(&discord()).kind, Kind::Joined);
+}
+
+#[test]
+fn many_changes_before_held_warnings_are_one_message() {
+    let (mut world, pools) = (World::new(night()), ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l"]);
+    for pool in pools {
+        world.receive(hook(pool, &[critical(pool)]));
+    }
+    assert_eq!(world.deliver_all(&discord()), [Kind::Digest(Digest::Storm)]);
+    world.wait(MINUTE);
+    for pool in pools {
+        world.receive(hook(pool, &[critical(pool), warning(&format!("usb-{pool}"))]));
+    }
+    assert_eq!(world.wait(UNTIL_MORNING).deliver_all(&discord()), [Kind::Digest(Digest::Changes)]);
+    assert_eq!(world.wait(2 * MINUTE).deliver_all(&discord()), [Kind::Digest(Digest::Storm)]);
+}
