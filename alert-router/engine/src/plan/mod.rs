@@ -137,7 +137,7 @@ fn digest_for(
     };
     let has_priority = |candidate: &&Candidate<'_>| candidate.priority(now) == priority;
     let count = |digest| ready.iter().filter(has_priority).filter(|candidate| fits(candidate, digest)).count();
-    // A change has any priority if a new message waits behind it.
+    // Silent messages about changes are combined at every priority, because each takes that of the message that waits behind it.
     if let Some(digest) = [digest, Digest::Changes].into_iter().find(|digest| count(*digest) > max_single) {
         return Some(digest);
     }
