@@ -54,7 +54,7 @@ impl State {
                 let alert = AlertRef { group: id.clone(), key: firing.key.clone() };
                 match &firing.inhibition {
                     Inhibition::By { source, .. } if self.inhibitions.listed_in(&alert).is_none() => {
-                        changed_lists.insert(source.group.clone());
+                        changed_lists.insert(self.inhibitions.listed_in(source).unwrap_or(&source.group).clone());
                     }
                     Inhibition::By { .. } => {}
                     _ if self.inhibitions.is_target(&alert) => {}
@@ -130,6 +130,8 @@ impl State {
                 let lists = [lists_before, self.inhibitions.listed_in(&alert).cloned()];
                 let others = lists.into_iter().flatten().filter(|list| *list != alert.group);
                 changed_lists.extend(others.chain(own));
+            } else if source.is_none() && self.takes_over_list(&alert) {
+                changed_lists.insert(alert.group.clone());
             }
             let followed_cluster = source.is_none() && self.inhibitions.take_followed_cluster(&alert);
             let verdict =
@@ -149,6 +151,16 @@ impl State {
                 }
             });
         }
+    }
+
+    /// Whether an alert that has just lost its source explains others, and has a message that must list them from now on. If it was not
+    /// announced, its first message lists them.
+    fn takes_over_list(&self, alert: &AlertRef) -> bool {
+        let was_announced = |firing: &TrackedAlert| {
+            firing.key == alert.key && matches!(firing.inhibition, Inhibition::By { announced: true, .. })
+        };
+        self.inhibitions.is_source(alert)
+            && self.groups.get(&alert.group).is_some_and(|group| group.firing().any(was_announced))
     }
 
     /// The alert that inhibits another one. Every target that would get the one must get the other.

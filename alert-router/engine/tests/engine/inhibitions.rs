@@ -113,6 +113,58 @@ fn what_was_announced_before_its_cause_rings_no_second_time() {
     assert_eq!(world.deliver_all(&discord()), [Kind::Edit, Kind::Resolved], "its message turns green");
 }
 
+/// Pool explains Disk, and is announced before Node explains both. The message of Node lists them.
+fn chain_of_three() -> World {
+    let mut world = World::new(rules(&[("Node", "Pool"), ("Pool", "Disk")]));
+    fire(&mut world, &alert("Pool", "critical", "odin"));
+    world.wait(3);
+    assert_eq!((world.deliver_all(&discord()), world.deliver_all(&mail())), (vec![Kind::Firing], vec![Kind::Firing]));
+    fire(world.wait(MINUTE), &alert("Node", "critical", "odin"));
+    fire(&mut world, &alert("Disk", "critical", "odin"));
+    let message = world.deliver_next(&discord());
+    assert!(text(&world, &message).contains("Also: Disk is broken, Pool is broken"), "{}", text(&world, &message));
+    assert_eq!(world.wait(MINUTE).deliver_all(&discord()), []);
+    world
+}
+
+/// Delivers all that Discord is due, and returns the text of the edit whose first line starts with `line`.
+fn edit_of(world: &mut World, line: &str) -> String {
+    let mut edits = Vec::new();
+    while let Next::Notification(notification) = world.engine.next(&discord(), world.now) {
+        edits.extend(notification.edits.is_some().then(|| text(world, &notification)));
+        world.deliver_next(&discord());
+    }
+    let edit = edits.iter().find(|edit| edit.starts_with(line));
+    edit.unwrap_or_else(|| panic!("no edit of {line} in {edits:?}")).clone()
+}
+
+#[test]
+fn when_the_first_of_a_chain_ends_the_second_lists_the_third() {
+    let mut world = chain_of_three();
+    end(&mut world, &alert("Node", "critical", "odin"));
+    let edit = edit_of(&mut world, "🔴 odin: Pool");
+    assert!(edit.contains("Also: Disk is broken"), "{edit}");
+    assert_eq!(world.wait(HOUR).deliver_all(&discord()), [], "nothing rings again");
+}
+
+#[test]
+fn when_the_first_rule_of_a_chain_is_removed_the_second_alert_lists_the_third() {
+    let mut world = chain_of_three();
+    world.engine.set_policy(rules(&[("Pool", "Disk")]));
+    world.configure();
+    let edit = edit_of(&mut world, "🔴 odin: Pool");
+    assert!(edit.contains("Also: Disk is broken"), "{edit}");
+}
+
+#[test]
+fn when_the_last_rule_of_a_chain_is_removed_the_first_alert_no_longer_lists_the_third() {
+    let mut world = chain_of_three();
+    world.engine.set_policy(rules(&[("Node", "Pool")]));
+    world.configure();
+    let edit = edit_of(&mut world, "🔴 odin: Node");
+    assert!(edit.contains("Also: Pool is broken") && !edit.contains("Disk is broken"), "{edit}");
+}
+
 #[test]
 fn alerts_that_explain_each_other_are_not_both_hidden() {
     let mut world = World::new(rules(&[("One", "Two"), ("Two", "Three"), ("Three", "One")]));
