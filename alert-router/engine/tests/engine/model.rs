@@ -5,6 +5,7 @@
 //! - nothing is told twice, except once per attempt whose end was not known, and then it says so;
 //! - a critical that was never tried goes before any warning;
 //! - every critical that fires is in a message about something that fires: its own, or that of the alert that explains it;
+//! - a message about something that fires lists exactly the alerts that it explains;
 //! - every warning and critical that fires was named by the first line of a message that rang, or was listed in a digest;
 //! - the clock, once it was told, has nothing left to do until later;
 //! - checkpoint and journal make the same engine, byte for byte; every table keeps its bound.
@@ -371,6 +372,7 @@ fn run(policy: Policy, steps: &[Step]) {
     }
     model.drain();
     model.check_firing();
+    model.peers[0].check_lists(&model.journal.engine, &model.dead);
     model.check_named();
     model.end();
     model.check_end();

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use gjallarhorn_engine::{Draft, GroupId, Kind, Notification, Outcome, TargetName};
+use gjallarhorn_engine::{Draft, Engine, GroupId, Kind, Notification, Outcome, TargetName};
 
 pub(super) struct Peer {
     pub(super) name: TargetName,
@@ -15,19 +15,38 @@ pub(super) struct Peer {
     cards: BTreeMap<String, (GroupId, String, String)>,
     /// Everything in messages that are not edited: digests, and deleted messages. Somebody has read those.
     unedited: String,
+    /// The last main message or edit about each group that fires, and the alerts that it lists as explained.
+    lists: BTreeMap<GroupId, (Notification, Option<String>)>,
     ids: u64,
 }
 
 impl Peer {
     pub(super) fn new(name: TargetName) -> Self {
         let (arrived, doubtful, cards) = (BTreeMap::new(), BTreeSet::new(), BTreeMap::new());
-        Self { name, arrived, doubtful, unknown_arrivals: 0, cards, unedited: String::new(), ids: 0 }
+        Self {
+            name,
+            arrived,
+            doubtful,
+            unknown_arrivals: 0,
+            cards,
+            unedited: String::new(),
+            lists: BTreeMap::new(),
+            ids: 0,
+        }
     }
 
     /// Takes a message and says so.
     pub(super) fn take(&mut self, notification: &Notification, draft: &Draft) -> Outcome {
         self.arrive(notification, draft);
         let line = line(notification, draft);
+        if notification.main_message {
+            let group = notification.groups[0].group.clone();
+            if line.starts_with('✅') {
+                self.lists.remove(&group);
+            } else {
+                self.lists.insert(group, (notification.clone(), list(notification, draft)));
+            }
+        }
         if let Some(id) = &notification.edits {
             let text = whole_text(notification, draft);
             self.cards.entry(id.clone()).and_modify(|message| (message.1, message.2) = (line, text));
@@ -55,7 +74,8 @@ impl Peer {
 
     /// The message to edit was removed; `None` when nothing is edited.
     pub(super) fn lose(&mut self, notification: &Notification) -> Option<Outcome> {
-        if let Some((_, _, text)) = self.cards.remove(notification.edits.as_ref()?) {
+        if let Some((group, _, text)) = self.cards.remove(notification.edits.as_ref()?) {
+            self.lists.remove(&group);
             self.unedited.push_str(&text);
         }
         Some(Outcome::MessageGone)
@@ -86,6 +106,15 @@ impl Peer {
         }
     }
 
+    /// Each main message lists the alerts that its group explains now.
+    pub(super) fn check_lists(&self, engine: &Engine, dead: &BTreeSet<(TargetName, GroupId)>) {
+        for (group, (notification, shown)) in &self.lists {
+            let given_up = dead.contains(&(self.name.clone(), group.clone()));
+            let current = list(notification, &engine.draft(notification));
+            assert!(*shown == current || given_up, "{group} lists {shown:?}, not {current:?}");
+        }
+    }
+
     pub(super) fn check_end(&self, dead: &BTreeSet<(TargetName, GroupId)>) {
         let repeats: u32 = self.arrived.values().map(|times| times - 1).sum();
         assert!(repeats <= self.unknown_arrivals, "{repeats} repeats, {} unknown", self.unknown_arrivals);
@@ -100,6 +129,11 @@ impl Peer {
 fn line(notification: &Notification, draft: &Draft) -> String {
     let text = if notification.can.edit { draft.discord().content } else { "✅".to_owned() };
     text.lines().next().unwrap_or_default().to_owned()
+}
+
+/// The sentence about the alerts that those of a message explain.
+fn list(notification: &Notification, draft: &Draft) -> Option<String> {
+    whole_text(notification, draft).lines().find(|line| line.contains("Also: ")).map(str::to_owned)
 }
 
 /// The texts that must each name a new thing: the first line, and the subject of a mail. A digest names things in its list.
