@@ -134,8 +134,7 @@ fn edit_of(world: &mut World, line: &str) -> String {
         edits.extend(notification.edits.is_some().then(|| text(world, &notification)));
         world.deliver_next(&discord());
     }
-    let edit = edits.iter().find(|edit| edit.starts_with(line));
-    edit.unwrap_or_else(|| panic!("no edit of {line} in {edits:?}")).clone()
+    edits.into_iter().find(|edit| edit.starts_with(line)).unwrap()
 }
 
 #[test]
