@@ -9,6 +9,7 @@ use crate::names::TargetName;
 use crate::notification::Kind;
 use crate::plan::{self, Candidate, Next};
 use crate::policy::{ABOUT_PARTNER, Policy, Severity};
+use crate::state::certainty::Reason;
 use crate::state::heartbeat::SHARED_END_WAIT;
 use crate::state::{Group, State, TrackedAlert};
 use crate::time::Timestamp;
@@ -25,6 +26,8 @@ const STORM_WAIT: Duration = Duration::from_secs(10 * 60);
 const BACK_WAIT: Duration = Duration::from_secs(5 * 60);
 /// After a boot, the first alerts of Prometheus arrive within this time, and so does the end of one that was wrong.
 const ECHO_WAIT: Duration = Duration::from_secs(150);
+/// If a Prometheus runs, it has ended a lost alert or sent it again within this time, also after another reboot.
+const LOST_ECHO_WAIT: Duration = Duration::from_secs(30 * 60);
 
 /// The notification for `target` at `now`. Without a `view` the partner must be asked first.
 pub(crate) fn next(
@@ -93,20 +96,29 @@ fn disputed_until(view: &PartnerView, Candidate { id, group, .. }: &Candidate<'_
     }
 }
 
-/// Until its first scrape, a Prometheus that returns still sees the faults that were repaired while it was away.
-fn may_be_echo(view: &PartnerView, alert: &TrackedAlert) -> bool {
+/// Until its first scrape, a Prometheus that returns still sees the faults that were repaired while it was away. Returns until when an
+/// alert waits that may be such an echo.
+fn echo_wait(view: &PartnerView, alert: &TrackedAlert) -> Option<Timestamp> {
+    let certainty = alert.certainty.as_ref().filter(|certainty| certainty.follows_end)?;
+    // Alertmanager may drop an echo and not report its end. If the fault is real, either Prometheus sends it again.
+    if let Some(doubt) = certainty.doubt.filter(|doubt| doubt.reason == Reason::Lost) {
+        return Some(doubt.noticed_at.after(LOST_ECHO_WAIT));
+    }
     let came_with_return = (view.answers_since..view.answers_since.after(ECHO_WAIT)).contains(&alert.received_at);
-    came_with_return && alert.certainty.as_ref().is_some_and(|certainty| certainty.follows_end)
+    came_with_return.then(|| alert.received_at.after(ECHO_WAIT))
+}
+
+fn may_be_echo(view: &PartnerView, alert: &TrackedAlert) -> bool {
+    echo_wait(view, alert).is_some()
 }
 
 /// A message waits if all its new alerts may be such echoes.
 fn echo_until(view: &PartnerView, Candidate { group, pending, .. }: &Candidate<'_>) -> Timestamp {
-    let new = || group.firing().filter(|alert| alert.fired_revision > pending.announced);
-    if pending.kind.is_new_alert() && new().all(|alert| may_be_echo(view, alert)) {
-        new().map(|alert| alert.received_at.after(ECHO_WAIT)).min().unwrap_or_default()
-    } else {
-        Timestamp::default()
+    if !pending.kind.is_new_alert() {
+        return Timestamp::default();
     }
+    let new = group.firing().filter(|alert| alert.fired_revision > pending.announced);
+    new.map(|alert| echo_wait(view, alert).unwrap_or_default()).min().unwrap_or_default()
 }
 
 /// Whether Prometheus says with this group that one of the routers is down.

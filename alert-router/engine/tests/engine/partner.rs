@@ -1,6 +1,7 @@
 //! Two engines that get the same webhooks, and ask each other every two seconds.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use gjallarhorn_engine::{
     Alert, Engine, Event, Kind, Next, Outcome, Partner, PartnerRole, PartnerView, Policy, Reaction, TargetName,
@@ -463,6 +464,59 @@ fn a_fault_from_the_samples_before_a_reboot_rings_only_if_it_lasts() {
             pair.sent.iter().filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent);
         assert_eq!(sounds.count(), usize::from(lasts), "{:#?}", pair.sent);
     }
+}
+
+/// A fault from old samples follows the reboot. Alertmanager drops it without reporting its end, and the primary goes away again.
+fn with_a_lost_echo() -> Pair {
+    let mut pair = repaired_during_a_reboot();
+    pair.run(20).receive("g", &[tank(210, "fault", 210, 210)]).run(80);
+    for Router { world, .. } in &mut pair.routers {
+        let alerts = world.engine.reported_groups("am").into_iter().flat_map(|group| group.alerts).collect();
+        world.apply(&Event::Gone { source: "am".into(), alerts });
+    }
+    pair.run(30).routers[PRIMARY].runs = false;
+    pair
+}
+
+fn sounds_about_tank(pair: &Pair) -> usize {
+    let sounds = pair.sent.iter().filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent);
+    sounds.filter(|sent| sent.line.contains("tank")).count()
+}
+
+#[test]
+fn a_fault_from_old_samples_that_alertmanager_has_dropped_ends_without_a_sound() {
+    for is_end_reported in [true, false] {
+        let mut pair = with_a_lost_echo();
+        pair.run(340).routers[PRIMARY].runs = true;
+        if is_end_reported {
+            pair.run(90).receive(
+                "g",
+                &[Alert {
+                    ends_at: Some(START.after(Duration::from_secs(225))),
+                    ..over(&tank(210, "fault", 210, 210))
+                }],
+            );
+        }
+        for _ in 0..40 {
+            pair.receive("w", &watchdog(pair.now())).run(60);
+        }
+        assert!(pair.routers.iter().all(|router| router.world.engine.reported_alerts("am").is_empty()));
+        assert_eq!(sounds_about_tank(&pair), 0, "{:#?}", pair.sent);
+    }
+}
+
+#[test]
+fn a_dropped_fault_after_a_reboot_rings_as_soon_as_it_is_seen_again() {
+    let mut pair = with_a_lost_echo();
+    assert_eq!(sounds_about_tank(pair.run(120)), 0, "{:#?}", pair.sent);
+    assert_eq!(sounds_about_tank(pair.receive("g", &[tank(210, "fault", 440, 440)]).run(4)), 1, "{:#?}", pair.sent);
+}
+
+#[test]
+fn a_dropped_fault_after_a_reboot_rings_after_half_an_hour_if_no_prometheus_runs() {
+    let mut pair = with_a_lost_echo();
+    assert_eq!(sounds_about_tank(pair.run(29 * 60)), 0, "{:#?}", pair.sent);
+    assert_eq!(sounds_about_tank(pair.run(60)), 1, "{:#?}", pair.sent);
 }
 
 proptest! {
