@@ -460,9 +460,7 @@ fn a_fault_from_the_samples_before_a_reboot_rings_only_if_it_lasts() {
         let (mut pair, again) = (repaired_during_a_reboot(), tank(210, "fault", 210, 210));
         pair.run(20).receive("g", std::slice::from_ref(&again)).run(90);
         pair.receive("g", &[if lasts { again } else { over(&again) }]).run(120);
-        let sounds =
-            pair.sent.iter().filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent);
-        assert_eq!(sounds.count(), usize::from(lasts), "{:#?}", pair.sent);
+        assert_eq!(sounds(&pair).count(), usize::from(lasts), "{:#?}", pair.sent);
     }
 }
 
@@ -478,9 +476,12 @@ fn with_a_lost_echo() -> Pair {
     pair
 }
 
+fn sounds(pair: &Pair) -> impl Iterator<Item = &Sent> {
+    pair.sent.iter().filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent)
+}
+
 fn sounds_about_tank(pair: &Pair) -> usize {
-    let sounds = pair.sent.iter().filter(|sent| sent.target == discord() && sent.kind != Kind::Edit && !sent.is_silent);
-    sounds.filter(|sent| sent.line.contains("tank")).count()
+    sounds(pair).filter(|sent| sent.line.contains("tank")).count()
 }
 
 #[test]
