@@ -35,6 +35,7 @@ find . -type f \( -name '*timesync*' -o -path '*/bin/prometheus-node-exporter' \
 "#;
 
 /// The only time server runs in the guest, and answers with the guest's own time (RFC 4330).
+/// `timedatectl set-ntp` is not used: it reloads systemd, which in the emulator can take longer than the 25 s that D-Bus waits.
 const INSTALL: &str = r#"
 set -e
 tar -xf /tmp/programs.tar -C / --keep-directory-symlink
@@ -57,7 +58,7 @@ systemd-run --unit=node-exporter prometheus-node-exporter
 /rig/scenario tank
 zpool remove tank $(zpool status tank | awk '$2 == "AVAIL" { print $1 }')
 systemd-run --unit=exporter gjallarhorn-exporter serve --role zfs --web.listen-address 0.0.0.0:19134
-timedatectl set-ntp true
+systemctl start systemd-timesyncd
 until timedatectl | grep -q 'synchronized: yes'; do sleep 1; done
 "#;
 
@@ -75,10 +76,11 @@ fn a_wrong_clock_a_failed_service_and_a_lost_disk_ring_once_each() -> Result<()>
     world.prometheus.add_jobs(&node_job(node_exporter))?;
     until("a synchronised clock", TIMEOUT, || world.prometheus.value("node_timex_sync_status == 1").ok()?)?;
 
-    guest.shell("timedatectl set-ntp false && date --set '+3 seconds' && systemctl kill --signal=KILL photos")?;
+    guest
+        .shell("systemctl stop systemd-timesyncd && date --set '+3 seconds' && systemctl kill --signal=KILL photos")?;
     guest.scenario(&["pull", "3"])?;
     wait_until_firing(&world.discord, &CASES)?;
-    guest.shell("timedatectl set-ntp true && systemctl restart photos")?;
+    guest.shell("systemctl start systemd-timesyncd && systemctl restart photos")?;
     guest.scenario(&["push", "3"])?;
     guest.scenario(&["online", "tank", "3"])?;
     check_rings(&world.discord, &CASES)
