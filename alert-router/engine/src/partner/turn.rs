@@ -26,7 +26,7 @@ const STORM_WAIT: Duration = Duration::from_secs(10 * 60);
 const BACK_WAIT: Duration = Duration::from_secs(5 * 60);
 /// After a boot, the first alerts of Prometheus arrive within this time, and so does the end of one that was wrong.
 const ECHO_WAIT: Duration = Duration::from_secs(150);
-/// How long an echo waits that Alertmanager has dropped. The time lets a Prometheus reboot again before it ends or repeats the alert.
+/// How long an alert from old samples waits after Alertmanager has dropped it. This is long enough for another reboot of Prometheus.
 const LOST_ECHO_WAIT: Duration = Duration::from_secs(30 * 60);
 
 /// The notification for `target` at `now`. Without a `view` the partner must be asked first.

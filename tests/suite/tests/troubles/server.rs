@@ -35,7 +35,7 @@ find . -type f \( -name '*timesync*' -o -path '*/bin/prometheus-node-exporter' \
 "#;
 
 /// The only time server runs in the guest, and answers with the guest's own time (RFC 4330).
-/// `timedatectl set-ntp` is not used: it reloads systemd, which in the emulator can take longer than the 25 s that D-Bus waits.
+/// `timedatectl set-ntp` is not used: it reloads systemd, and in the emulator the call can time out.
 const INSTALL: &str = r#"
 set -e
 tar -xf /tmp/programs.tar -C / --keep-directory-symlink
