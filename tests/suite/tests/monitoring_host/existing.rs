@@ -220,6 +220,22 @@ fn killed_at_any_step_it_leaves_files_that_load_and_can_be_undone() -> Result<()
 }
 
 #[test]
+#[ignore = "needs root and `make package`"]
+fn a_slow_reload_is_not_called_a_refusal() -> Result<()> {
+    let home = &prepared("trixie")?;
+    let mut shape = Shape::install(home, "anchors")?;
+    // Prometheus has a /tmp of its own. There the file is a pipe, so its reload never ends.
+    home.first().shell(
+        "echo 'groups: []' >/tmp/slow; ln -s /tmp/slow /etc/prometheus/slow.rules.yml
+         mkfifo /proc/$(systemctl show -P MainPID prometheus)/root/tmp/slow",
+    )?;
+    shape.files = home.first().shell(FILES)?;
+    let said = home.says(SETUP, 1, &["Prometheus has not finished loading its configuration after 60 seconds"])?;
+    ensure!(!said.contains("did not accept"), "{said}");
+    shape.is_as_before()
+}
+
+#[test]
 #[ignore = "needs root, strace and `make package`"]
 fn failures_and_later_edits_lose_nothing() -> Result<()> {
     let home = &prepared("trixie")?;

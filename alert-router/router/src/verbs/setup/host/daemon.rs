@@ -201,10 +201,14 @@ impl Daemon {
             let (has_worked, time) = state()?;
             (time > before || (had_worked && !has_worked)).then_some(has_worked)
         });
-        if result != Some(true) {
-            bail!("{name} did not accept its configuration. {}", self.log());
+        match result {
+            Some(true) => Ok(()),
+            // It has refused nothing. A refusal that follows another one does not change its metrics.
+            None if had_worked => {
+                bail!("{name} has not finished loading its configuration after {RELOAD} seconds. {}", self.log())
+            }
+            _ => bail!("{name} did not accept its configuration. {}", self.log()),
         }
-        Ok(())
     }
 }
 
