@@ -203,7 +203,7 @@ impl Daemon {
         });
         match result {
             Some(true) => Ok(()),
-            // It has refused nothing. A refusal that follows another one does not change its metrics.
+            // The metrics show a refusal only if the reload before it worked. Here they would have shown one.
             None if had_worked => {
                 bail!("{name} has not finished loading its configuration after {RELOAD} seconds. {}", self.log())
             }
