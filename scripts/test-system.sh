@@ -27,34 +27,44 @@ charts() {
   deploy/helm/test.sh && deploy/kustomize/render.sh --check && deploy/cluster/test.sh
 }
 
-# Runs steps while others run. `joined` waits for them and shows their output.
+# Runs steps while others run, with the lowest priority. `joined` waits for them and shows their output.
+declare -A running
 beside() { # FUNCTION
-  "$1" >.state/test/"$1".out 2>&1 &
-  running=$!
+  { renice --priority 19 --pid $BASHPID >/dev/null && "$1"; } >.state/test/"$1".out 2>&1 &
+  running[$1]=$!
 }
 
 joined() { # FUNCTION
-  wait "$running" || fail "the steps of $1 ended early: $(tail -n 3 .state/test/"$1".out)"
+  wait "${running[$1]}" || fail "the steps of $1 ended early: $(tail -n 3 .state/test/"$1".out)"
   cat .state/test/"$1".out
 }
 
-# Mostly downloads.
+# Downloads, and the exporter for the Pi. The first test of the Pi would build it too, but all later tests of its group would wait.
 images() {
   step image tests/rig/zfs/build.sh trixie
   step board tests/rig/pi/build.sh
-  step cluster tests/rig/dqlite/build.sh
   step hosts tests/rig/debian/build.sh trixie
+  step arm64 tests/rig/pi/exporter.sh "${CARGO_TARGET_DIR:-target}"
+}
+
+checks() {
+  step charts charts
+  step rules rules
 }
 
 beside images
 step peers unpack_peers
-step rules rules
+step cluster tests/rig/dqlite/build.sh
 step build cargo build --locked --workspace
 export GJALLARHORN_DIST=.state/test/dist
 step packages tests/rig/debian/packages.sh "${CARGO_TARGET_DIR:-target}/debug" "$GJALLARHORN_DIST"
-step charts charts
+# These tests mostly wait, but even a healthy cluster misses their time limits beside an emulator. Only steps of low priority run meanwhile.
+faults='test(/^quorum::(every_fault|random::)/)'
+beside checks
+step faults ignored_tests system --test-threads 1 -E "$faults"
+joined checks
 joined images
-step tests ignored_tests system
+step tests ignored_tests system -E "not $faults"
 
 say "" "Time per step:"
 cat .state/test/results >&2

@@ -86,32 +86,22 @@ pub fn program(name: &str) -> Result<PathBuf> {
 /// # Errors
 /// When cargo cannot build it, with the compiler's output.
 pub fn arm64_exporter() -> Result<PathBuf> {
-    const TARGET: &str = "aarch64-unknown-linux-musl";
     let profile = target()?;
     let (kind, parent) = profile.file_name().zip(profile.parent()).context("the target folder is the root")?;
-    // A folder of its own: in the common one, all other tests would wait for this build.
-    let folder = parent.join("arm64");
-    let mut command = cargo_build(&["--target", TARGET, "-p", "gjallarhorn-exporter", "--target-dir"]);
-    command.arg(&folder);
-    // Rust's own linker, and Debian's cross compiler for dependencies in C.
-    command.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_MUSL_LINKER", "rust-lld");
-    command.env("CARGO_TARGET_AARCH64_UNKNOWN_LINUX_MUSL_RUSTFLAGS", "-Cstrip=debuginfo");
-    command.env("CC_aarch64_unknown_linux_musl", "aarch64-linux-gnu-gcc");
-    finish(command)?;
-    let path = folder.join(TARGET).join(kind).join("gjallarhorn-exporter");
+    build(Command::new(checkout().join("tests/rig/pi/exporter.sh")).arg(parent))?;
+    let path = parent.join("arm64/aarch64-unknown-linux-musl").join(kind).join("gjallarhorn-exporter");
     ensure!(path.is_file(), "cargo did not build {}", path.display());
     Ok(path)
 }
 
 /// Builds the whole workspace, like `make test`: with `--bin`, cargo would select fewer features and compile most crates again.
 fn build_programs() -> Result<()> {
-    finish(cargo_build(&["--workspace"]))
+    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
+    build(Command::new(cargo).args(["build", "--quiet", "--workspace"]))
 }
 
-fn cargo_build(what: &[&str]) -> Command {
-    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-    let mut command = Command::new(cargo);
-    command.args(["build", "--quiet"]).args(what);
+/// Runs a command that calls `cargo build`, with the profile of this test.
+fn build(command: &mut Command) -> Result<()> {
     if !cfg!(debug_assertions) {
         command.arg("--release");
     }
@@ -122,10 +112,6 @@ fn cargo_build(what: &[&str]) -> Command {
             command.env_remove(name);
         }
     }
-    command
-}
-
-fn finish(mut command: Command) -> Result<()> {
     let output = command.current_dir(checkout()).output().context("start cargo")?;
     ensure!(output.status.success(), "cargo build failed: {}", String::from_utf8_lossy(&output.stderr));
     Ok(())
