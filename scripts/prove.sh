@@ -82,7 +82,9 @@ rustdoc_json() { # SOURCES FOLDER
 # Neither Debian nor conda-forge has the program. Without optimisation it compiles in a fraction of the time, and is fast enough.
 rust_api() {
   local version=0.51.0 tool=$GJALLARHORN_CACHE/semver-checks old=$releases/$last_release/api file broken=()
-  cargo install --quiet --locked --debug --config profile.dev.debug=false --root "$tool" --target-dir "$tool/target" "cargo-semver-checks@$version"
+  # Its manifest optimises all dependencies, even in a debug build.
+  cargo install --quiet --locked --debug --config profile.dev.debug=false --config 'profile.dev.package."*".opt-level=0' \
+    --root "$tool" --target-dir "$tool/target" "cargo-semver-checks@$version"
   unpack $last_release
   # Each version of Rust has its own format.
   old+=-$(rustc --version | cut -d' ' -f2)
