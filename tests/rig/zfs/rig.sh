@@ -169,12 +169,21 @@ spawn() { # prints the job's name
   basename "$job"
 }
 
+# A hang can be rare, and the guest is removed after its test.
+explain_hang() {
+  local job
+  job=$dir/ctl/$(spawn "$dir" -- /rig/waiting)
+  await "$job/rc" 60 || true
+  cat "$job/out" 2>/dev/null || true
+  tail -n 40 "$dir/console"
+}
+
 collect() { # LIMIT DIR JOB
   local dir=$2 job=$2/ctl/$3 late=
   await "$job/rc" "$1" || late=1
   cat "$job/out" 2>/dev/null || true
   cat "$job/err" >&2 2>/dev/null || true
-  [ -z "$late" ] || fail 124 "still running after $1 s: $(cat "$job/cmd")"
+  [ -z "$late" ] || { explain_hang >&2; fail 124 "still running after $1 s: $(cat "$job/cmd")"; }
   return "$(cat "$job/rc")"
 }
 
