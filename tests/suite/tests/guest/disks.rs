@@ -173,7 +173,7 @@ fn the_service_names_a_lost_disk_by_its_serial_number_whatever_its_path_was() ->
             told.summary == format!("odin: pool {pool} DEGRADED, can lose 0 more disks. Replace {name} now"),
             "{told:?}"
         );
-        let status = steps(&guest, &format!("patiently {}; replaced {pool}", told.command(new)?))?;
+        let status = steps(&guest, &format!("without_old_zed patiently {}; replaced {pool}", told.command(new)?))?;
         ensure!(status.contains("state: ONLINE"), "{status}");
     }
 
