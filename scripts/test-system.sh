@@ -5,7 +5,7 @@
 export CARGO_TERM_COLOR=never
 # Backtraces would hide the error messages in a long log.
 export RUST_BACKTRACE=0
-scripts/setup.sh root conda build peers restic guest pi dqlite arm64
+scripts/setup.sh root conda build peers restic guest dqlite
 rm -rf .state/test
 mkdir -p .state/test
 
@@ -39,12 +39,9 @@ joined() { # FUNCTION
   cat .state/test/"$1".out
 }
 
-# Downloads, and the exporter for the Pi. The first test of the Pi would build it too, but all later tests of its group would wait.
 images() {
   step image tests/rig/zfs/build.sh trixie
-  step board tests/rig/pi/build.sh
   step hosts tests/rig/debian/build.sh trixie
-  step arm64 tests/rig/pi/exporter.sh "${CARGO_TARGET_DIR:-target}"
 }
 
 checks() {
@@ -58,8 +55,8 @@ step cluster tests/rig/dqlite/build.sh
 step build cargo build --locked --workspace
 export GJALLARHORN_DIST=.state/test/dist
 step packages tests/rig/debian/packages.sh "${CARGO_TARGET_DIR:-target}/debug" "$GJALLARHORN_DIST"
-# These tests mostly wait, but even a healthy cluster misses their time limits beside an emulator. Only steps of low priority run meanwhile.
-faults='test(/^quorum::(every_fault|random::)/)'
+# This test mostly waits, but even a healthy cluster misses its time limits beside an emulator. Only steps of low priority run meanwhile.
+faults='test(/^quorum::every_fault/)'
 beside checks
 step faults ignored_tests system --test-threads 1 -E "$faults"
 joined checks
