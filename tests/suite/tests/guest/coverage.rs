@@ -50,7 +50,7 @@ pub(crate) fn twenty_datasets() -> Result<String> {
         let has = |target: &str| page.value("backup_data_copy_timestamp_seconds", &[target]).is_some();
         ["target=\"snapshots\"", "target=\"usb\"", "target=\"restic\""].into_iter().all(has)
     };
-    // A busy guest lists its datasets too late for the first reading of restic. The second follows after ten minutes.
+    // A busy guest can list its datasets too late for the first reading of restic. The next reading is ten minutes later.
     let page = until("all targets to be read", 5 * TIMEOUT, || Page::scrape(port).ok().filter(is_read));
     let page = page.with_context(|| Page::scrape(port).map(|page| page.text).unwrap_or_default())?;
 
