@@ -1,6 +1,6 @@
 //! Cost of a page: 500 series in 25 families, as a small server has them.
 //!
-//! `cargo bench -p gjallarhorn-metrics`. Instruction counts, which a busy machine does not blur, are taken by
+//! `cargo bench --bench encode`. Instruction counts, which a busy machine does not blur, are taken by
 //! `benches/side_by_side` with the real program.
 
 use std::hint::black_box;

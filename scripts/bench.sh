@@ -8,5 +8,5 @@ cargo build --locked --workspace
 scripts/static-build.sh x86_64-unknown-linux-musl
 for bench in ${BENCHES:-size together zfs_datasets pi house all_roles backup read_back quorum rules router lost_disk criterion}; do
   say "== $bench"
-  if [ "$bench" = criterion ]; then cargo bench --locked -p gjallarhorn-metrics -p gjallarhorn-engine --bench encode --bench storm; else python3 "benches/$bench.py"; fi
+  if [ "$bench" = criterion ]; then cargo bench --locked -p gjallarhorn-benches; else python3 "benches/$bench.py"; fi
 done

@@ -8,18 +8,20 @@ export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) + 2))}
 output=$(mktemp -d)
 trap 'rm -rf "$output"' EXIT
 
-tests() { cargo test --locked --workspace --no-fail-fast "$@"; }
+tests=(cargo test --locked --workspace --no-fail-fast)
 
-tests --no-run
-# Cargo runs one test program after the other. That of the suite, `main`, mostly waits, so all others run beside it.
-tests --test 'm*' >"$output/suite" 2>&1 &
+"${tests[@]}" --no-run
+# Cargo runs one test program after the other, and many tests mostly wait, above all those of the suite, `main`. So cargo runs four
+# times at once. The tests of the engine only compute. With a low priority, they use the time in which the others wait.
+"${tests[@]}" --test 'm*' >"$output/suite" 2>&1 &
 suite=$!
-tests --test '[!m]*' >"$output/others" 2>&1 &
+nice "${tests[@]}" --test 'e*' >"$output/engine" 2>&1 &
+engine=$!
+"${tests[@]}" --test '[!em]*' >"$output/others" 2>&1 &
 others=$!
 status=0
-tests --lib --bins || status=1
-tests --doc || status=1
-wait $others || status=1
-wait $suite || status=1
-cat "$output/others" "$output/suite"
+"${tests[@]}" --lib --bins || status=1
+"${tests[@]}" --doc || status=1
+for job in $engine $others $suite; do wait "$job" || status=1; done
+cat "$output"/{engine,others,suite}
 [ $status = 0 ] || fail "Some tests have failed."

@@ -2,6 +2,8 @@
 //!
 //! Most checks are rules of Grafana's dashboard-linter (`docs/rules` in grafana/dashboard-linter).
 
+use std::cell::LazyCell;
+
 use serde_json::Value;
 
 use super::queries::{self, PanelQuery, list};
@@ -92,7 +94,7 @@ fn check_query(query: &PanelQuery) -> Vec<String> {
 /// Checks the metrics, labels and values in a query, and the labels in its legend.
 fn check_names(query: &PanelQuery, metrics: &KnownMetrics) -> Vec<String> {
     let mut findings = metrics.check(&query.place, &query.expr);
-    let known = metrics.alert_labels(&query.expr);
+    let known = LazyCell::new(|| metrics.alert_labels(&query.expr));
     let labels = query.legend.split("{{").skip(1).filter_map(|rest| rest.split("}}").next());
     let unknown = labels.filter(|label| !known.iter().any(|one| one == label));
     findings.extend(unknown.map(|label| format!("{}: no series has a label `{label}` for its legend", query.place)));
@@ -106,6 +108,9 @@ fn columns(panel: &Value, metrics: &KnownMetrics) -> Vec<String> {
         list(&one["options"]["include"], "names").into_iter().chain(matrix)
     });
     let wanted: Vec<String> = wanted.filter_map(|name| name.as_str().map(str::to_owned)).collect();
+    if wanted.is_empty() {
+        return Vec::new();
+    }
     let queries = queries::in_panel(panel);
     let values = ('A'..='Z').zip(&queries).map(|(letter, _)| match queries.len() {
         1 => "Value".to_owned(),

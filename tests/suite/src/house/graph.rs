@@ -72,6 +72,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
         ],
     ),
     ("gjallarhorn-xtask", &["gjallarhorn-engine", "gjallarhorn-rules"]),
+    ("gjallarhorn-benches", &["gjallarhorn-engine", "gjallarhorn-metrics"]),
     ("gjallarhorn-rig", &[]),
     ("gjallarhorn-rig-firmware", &[]),
 ];
