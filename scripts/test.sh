@@ -11,8 +11,8 @@ trap 'rm -rf "$output"' EXIT
 tests=(cargo test --locked --workspace --no-fail-fast)
 
 "${tests[@]}" --no-run
-# Cargo runs one test program after the other, and many tests mostly wait, above all those of the suite, `main`. So cargo runs four
-# times at once. The tests of the engine only compute. With a low priority, they use the time in which the others wait.
+# Cargo runs one test program after the other, and many tests spend most of their time waiting. So four groups run in parallel.
+# The tests of the engine never wait. They have a low priority, so that they do not delay the others.
 "${tests[@]}" --test 'm*' >"$output/suite" 2>&1 &
 suite=$!
 nice "${tests[@]}" --test 'e*' >"$output/engine" 2>&1 &
