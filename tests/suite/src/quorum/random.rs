@@ -13,7 +13,7 @@ use std::time::Duration;
 use anyhow::{Context, Result};
 use gjallarhorn_rig::dice::Dice;
 use gjallarhorn_rig::http;
-use gjallarhorn_rig::wait::never;
+use gjallarhorn_rig::wait::{never, unix_now};
 
 use super::play::Print;
 use super::safe_to_stop;
@@ -103,6 +103,7 @@ impl<'a, D: Datastore> Run<'a, D> {
         if commits {
             self.repair(node)?;
         } else {
+            (self.print)(&self.report());
             // This shows whether the cluster is stuck, or only slow on a busy machine. The answer is wrong in both cases.
             let later = self.cluster.commits(Duration::from_secs(60))?;
             self.note(format!("it commits within another minute: {later}"));
@@ -231,17 +232,27 @@ impl<'a, D: Datastore> Run<'a, D> {
         never("nothing is awaited", Duration::from_millis(self.dice.below(seconds * 1000)), || None::<()>)
     }
 
-    fn note(&mut self, line: String) {
+    /// Adds a step to the history, with the time of day in UTC to find it in the logs of the nodes.
+    fn note(&mut self, mut line: String) {
+        let now = unix_now();
+        line.insert_str(0, &format!("{:02}:{:02}:{:02} ", now / 3600 % 24, now / 60 % 60, now % 60));
         (self.print)(&format!("{}: {line}", self.name));
         self.history.push(line);
     }
 
-    /// The last steps, and the output of `explain quorum` of each exporter.
+    /// The last steps, the output of `explain quorum` of each exporter, and the end of each node's log.
     fn report(&self) -> String {
-        let last = self.history[self.history.len().saturating_sub(30)..].join("\n  ");
+        let last = last_lines(&self.history.join("\n"));
         let views: Vec<String> = self.cluster.ports().into_iter().map(explain).collect();
-        format!("{}\n  {last}\n{}", self.name, views.join("\n"))
+        let logs = self.cluster.logs().into_iter().zip(1..);
+        let logs: Vec<String> = logs.map(|(log, node)| format!("log of node {node}\n  {}", last_lines(&log))).collect();
+        format!("{}\n  {last}\n{}\n{}", self.name, views.join("\n"), logs.join("\n"))
     }
+}
+
+fn last_lines(text: &str) -> String {
+    let lines: Vec<&str> = text.lines().collect();
+    lines[lines.len().saturating_sub(30)..].join("\n  ")
 }
 
 /// The node that a sentence of `safe-to-stop` advises to restart.

@@ -62,6 +62,8 @@ pub trait Datastore {
     fn restart_exporter(&mut self, node: u8) -> Result<()>;
     /// Does what a cluster sees now and then without being faulty, and says what. It may fail without a quorum.
     fn disturb(&mut self) -> String;
+    /// The log of each node since its last start.
+    fn logs(&self) -> Vec<String>;
     /// Whether a write is committed before `deadline`.
     fn commits(&self, deadline: Duration) -> Result<bool>;
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::Result;
-use gjallarhorn_rig::dqlite::{Cluster, HostExporter};
+use gjallarhorn_rig::dqlite::{Cluster, HostExporter, Node};
 
 use super::datastore::{Datastore, Fault, Process};
 use crate::quorum::faults;
@@ -73,6 +73,10 @@ impl Datastore for Dqlite {
 
     fn disturb(&mut self) -> String {
         format!("many writes, committed: {}", self.cluster.write_burst().is_ok())
+    }
+
+    fn logs(&self) -> Vec<String> {
+        self.cluster.nodes().iter().map(Node::log).collect()
     }
 
     fn commits(&self, deadline: Duration) -> Result<bool> {

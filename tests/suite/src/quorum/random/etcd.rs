@@ -85,6 +85,10 @@ impl Datastore for Etcd {
         format!("many writes, committed: {}", writes.is_ok())
     }
 
+    fn logs(&self) -> Vec<String> {
+        self.cluster.hosts().iter().map(Host::log).collect()
+    }
+
     fn commits(&self, deadline: Duration) -> Result<bool> {
         Ok(self.cluster.commits(deadline))
     }
