@@ -28,8 +28,9 @@ const COMMIT_TIMEOUT: Duration = Duration::from_secs(15);
 const MAX_TRIES: u32 = 45;
 const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
-/// The disk of a dqlite node has 160 MiB, and each burst of writes adds 24 MiB to its log.
-const MAX_DISTURBANCES: u32 = 4;
+/// The disk of a dqlite node has 160 MiB, and its log takes 140 MiB after three bursts of writes. The constant writes
+/// would soon fill all disks, and then every answer is "no".
+const MAX_DISTURBANCES: u32 = 3;
 
 /// The result of all steps.
 #[derive(Clone, Debug, Default)]
