@@ -1,7 +1,7 @@
 //! A set of samples. They are formatted once, when the snapshot is made, and copied at every scrape.
 
 use std::collections::BTreeMap;
-use std::hash::BuildHasher as _;
+use std::hash::{BuildHasher as _, Hasher as _};
 
 use foldhash::HashSet;
 use foldhash::quality::RandomState;
@@ -197,13 +197,24 @@ impl SnapshotBuilder {
         } else if self.series + more > self.limit {
             self.drops.over_limit += 1;
             *self.over_limit.entry(definition.name).or_default() += 1;
-        } else if !self.seen.insert(self.hasher.hash_one((definition.name, labels))) {
+        } else if !self.seen.insert(self.series_hash(definition, labels)) {
             self.drops.twice += 1;
         } else {
             self.series += more;
             return true;
         }
         false
+    }
+
+    /// Includes the length of each label. Without it, foldhash often gives `["\0", ""]` and `["", "\0"]` the same hash.
+    fn series_hash(&self, definition: &Definition, labels: &[&str]) -> u64 {
+        let mut hasher = self.hasher.build_hasher();
+        hasher.write(definition.name.as_bytes());
+        for label in labels {
+            hasher.write_usize(label.len());
+            hasher.write(label.as_bytes());
+        }
+        hasher.finish()
     }
 
     /// The formatted lines of a family.

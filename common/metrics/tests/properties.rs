@@ -60,6 +60,21 @@ fn rising() -> impl Strategy<Value = Vec<(f64, u64)>> {
     })
 }
 
+/// Each builder has another seed for its hash, and a weak hash loses a series only with some seeds.
+#[test]
+fn labels_that_differ_only_in_length_are_different_series() {
+    let labels: Vec<String> = (0..18).flat_map(|length| ["\0".repeat(length), "1".repeat(length + 1)]).collect();
+    for _ in 0..20 {
+        let mut samples = Snapshot::builder(labels.len().pow(2));
+        for one in &labels {
+            for other in &labels {
+                samples.push(&FIRST, [one, other], 1_u64);
+            }
+        }
+        assert_eq!(samples.finish().dropped(), 0);
+    }
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
