@@ -1,5 +1,5 @@
 //! Two real Prometheus, a real cluster of Alertmanager and two routers, with the intervals that ship. Several such pairs run side by
-//! side, because they mostly wait. This takes 35 minutes and half a core; without that, Prometheus is late. `GJALLARHORN_SEED` gives other faults.
+//! side, because they mostly wait. This takes 35 minutes and most of a core; without that, Prometheus is late. `GJALLARHORN_SEED` gives other faults.
 
 use anyhow::{Result, anyhow, ensure};
 use gjallarhorn_rig::dice::Dice;
