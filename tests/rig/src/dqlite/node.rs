@@ -125,16 +125,19 @@ impl Node {
         Ok(())
     }
 
-    /// Stops it cleanly, as `snap stop` does: it hands over its role first, if another node can take it. A frozen node
-    /// is killed, as systemd does after its timeout.
+    /// Stops it cleanly, as `snap stop` does: it hands over its role first, if another node can take it. A node that does
+    /// not end is killed, as systemd does after its timeout. That happens to a frozen node, and sometimes to one that is cut off.
     ///
     /// # Errors
-    /// When it was not running or does not end.
+    /// When it was not running.
     pub fn stop(&mut self) -> Result<()> {
         if self.frozen {
             return self.kill();
         }
-        self.running()?.terminate(STOP_TIMEOUT)?;
+        self.running()?.signal(Signal::SIGTERM)?;
+        if self.running()?.ended(STOP_TIMEOUT).is_err() {
+            return self.kill();
+        }
         self.running = None;
         Ok(())
     }
