@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use gjallarhorn_service::text::ago;
 
-use super::cluster_status::{ClusterStatus, SafeToStop, StopAdvice};
+use super::cluster_status::{ClusterStatus, SafeToStop, StopAdvice, VOTERS_WANTED};
 use super::cluster_view::Comparison;
 use super::input::{Input, Member, Peer};
 use super::voter_status::{Uncertainty, VoterStatus};
@@ -61,6 +61,10 @@ enum Reason {
     OtherStopApproved,
     /// A voter has failed, and another member may be promoted in its place right now.
     PromotionPossible,
+    /// There are more voters than dqlite wants, and the leader may demote one that the stop relies on.
+    DemotionPossible,
+    /// The node may become the second voter, and both of two voters are needed.
+    SecondVoterPossible,
     /// This many other voters are verified and reach each other, which is enough.
     EnoughVoters(usize),
     /// Enough other voters may be working, but too few are verified.
@@ -102,7 +106,7 @@ impl Reason {
         if connected < cluster.quorum_size() {
             return Reason::NotVerified;
         }
-        if may_promote(member, cluster, input) { Reason::PromotionPossible } else { Reason::EnoughVoters(connected) }
+        role_change(member, connected, cluster, input).unwrap_or(Reason::EnoughVoters(connected))
     }
 
     fn answer(self) -> SafeToStop {
@@ -116,6 +120,8 @@ impl Reason {
             | Reason::LeaderNotVisible
             | Reason::OtherStopApproved
             | Reason::PromotionPossible
+            | Reason::DemotionPossible
+            | Reason::SecondVoterPossible
             | Reason::NotVerified => SafeToStop::CannotTell,
         }
     }
@@ -128,13 +134,26 @@ fn other_approved_stop<'a>(member: &Member, cluster: &ClusterStatus, input: &'a 
     members.next().map(|(address, age)| (address.as_str(), *age))
 }
 
-/// Whether the leader may be promoting a standby or spare in place of another voter that does not answer. It promotes
-/// the new voter before it demotes the old one: for some seconds there is one voter more, and every voter that answers
-/// is needed.
-fn may_promote(member: &Member, cluster: &ClusterStatus, input: &Input) -> bool {
+/// A change of roles that the leader of dqlite may make before the node stops, and after which the stop is not safe.
+/// `connected` other voters are verified and reach each other.
+fn role_change(member: &Member, connected: usize, cluster: &ClusterStatus, input: &Input) -> Option<Reason> {
+    if input.is_etcd() {
+        return None;
+    }
+    let (members, voters) = (cluster.view.members.len(), cluster.voters.len());
+    let others = || cluster.view.with_role(Role::Voter).filter(|voter| voter.address != member.address);
     let is_up = |voter: &Member| input.peer(&voter.address).is_some_and(Peer::is_up);
-    let mut others = cluster.view.with_role(Role::Voter).filter(|voter| voter.address != member.address);
-    !input.is_etcd() && cluster.view.members.len() > cluster.voters.len() && others.any(|voter| !is_up(voter))
+    // The leader promotes the new voter before it demotes the old one. For some seconds every voter that answers is needed.
+    if members > voters && !others().all(is_up) {
+        return Some(Reason::PromotionPossible);
+    }
+    // It demotes voters that answer before those that do not, and it does not know whether a voter can write.
+    if voters > VOTERS_WANTED && connected < others().count() {
+        return Some(Reason::DemotionPossible);
+    }
+    // As soon as there are three members, it promotes one at a time, even if the third is down.
+    let is_member = cluster.view.member(&member.address).is_some();
+    (is_member && voters == 1 && members >= VOTERS_WANTED).then_some(Reason::SecondVoterPossible)
 }
 
 /// Whether the quorum is lost. A minority that is cut off sees the same timeouts as the survivors of a disaster. So
@@ -266,6 +285,14 @@ fn describe(reason: Reason, member: &Member, cluster: &ClusterStatus, input: &In
         Reason::PromotionPossible => {
             format!("another node may be taking the place of a voter{}{WAIT}", failed_voters(cluster, input))
         }
+        Reason::DemotionPossible => {
+            let voters = unverified_voters(member, cluster, input);
+            format!("the leader may be changing the number of voters from {all} to {VOTERS_WANTED}{voters}")
+        }
+        Reason::SecondVoterPossible => format!(
+            "the leader may make it the second voter, and then both are needed{WAIT}, and see the runbook VoterNotPromoted \
+             if this lasts"
+        ),
         Reason::EnoughVoters(left) => enough_voters(member, left, cluster, input),
         Reason::NotVerified => {
             let voters = unverified_voters(member, cluster, input);

@@ -38,6 +38,11 @@ fn a_learner_does_not_vote_and_replaces_nobody() {
 }
 
 #[test]
+fn the_number_of_voters_does_not_change_by_itself() {
+    assert_eq!(advice(&etcd("abcde", "").down("c", PeerFailure::Refused).status()), "a+ b+ c+ d+ e+");
+}
+
+#[test]
 fn a_voter_counts_for_a_stop_only_after_a_linearizable_read() {
     assert_eq!(verdict(&with_log(INDEX, false)), "ok 1 1 a? b? c+");
     assert_eq!(verdict(&with_log(INDEX - 1, false)), "ok 1 1 a? b? c+");

@@ -175,6 +175,18 @@ proptest! {
     }
 
     #[test]
+    fn a_stop_stays_safe_while_the_leader_demotes_working_voters(cluster in cluster()) {
+        let status = cluster.status();
+        let online = status.redundancy.map_or(0, |redundancy| redundancy.voters_online);
+        for node in safe_nodes(&status) {
+            let left = status.voters.iter().filter(|(voter, status)| voter.address != node && status.is_effective()).count();
+            for demoted in 0..=online.saturating_sub(3) {
+                prop_assert!(left - demoted > (status.voters.len() - demoted) / 2, "{} after {} demotions", node, demoted);
+            }
+        }
+    }
+
+    #[test]
     fn missing_information_never_makes_a_stop_look_safer(cluster in cluster()) {
         let before = safe_nodes(&cluster.status());
         for less in cluster.with_less_information() {

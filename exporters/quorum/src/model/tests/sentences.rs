@@ -24,6 +24,16 @@ fn every_reason_has_its_sentence() {
             sentence(&TestCluster::three().down("c", Timeout), 'b'),
             "No, do not stop b: voters left without it: 1 of 3, needed: 2 (c is not responding: timeout).",
         ),
+        (
+            sentence(&TestCluster::new(members("abcde", "", ""), 'a').down("c", Refused), 'b'),
+            "Cannot tell whether b can be stopped: the leader may be changing the number of voters from 5 to 3 (c is not \
+             responding: refused); ask again in half a minute.",
+        ),
+        (
+            sentence(&TestCluster::new(members("a", "", "bc"), 'a').down("c", Refused), 'b'),
+            "Cannot tell whether b can be stopped: the leader may make it the second voter, and then both are needed; ask \
+             again in half a minute, and see the runbook VoterNotPromoted if this lasts.",
+        ),
         (sentence(&TestCluster::new(members("a", "", "b"), 'a'), 'a'), "No, do not stop a: it is the only voter."),
         (
             sentence(&TestCluster::three().full_disk('c'), 'b'),

@@ -54,7 +54,7 @@ states! {
         => Leader, 1, Some((1, 1, 0, 0, 0)), TooFewMembers, "a- b+", Some(true);
     one_node: TestCluster::new(members("a", "", ""), 'a') => Leader, 1, Some((1, 1, 0, 0, 0)), TooFewMembers, "a-", Some(true);
     never_promoted: TestCluster::new(members("a", "", "bc"), 'a')
-        => Leader, 1, Some((1, 1, 0, 0, 1)), VotersNotPromoted, "a- b+ c+", Some(true);
+        => Leader, 1, Some((1, 1, 0, 0, 1)), VotersNotPromoted, "a- b? c?", Some(true);
     even_voters: TestCluster::new(members("abcd", "", ""), 'a')
         => Leader, 4, Some((4, 4, 1, 1, 2)), Ok, "a+ b+ c+ d+", Some(true);
 
@@ -68,6 +68,12 @@ states! {
         => Leader, 4, Some((3, 3, 0, 0, 1)), VoterOffline, "a- b- c+ d-", Some(false);
     a_voter_down_and_one_of_two_may_be_promoted: TestCluster::new(members("abc", "d", "e"), 'a').down("c", Timeout)
         => Leader, 3, Some((2, 2, 0, 0, 2)), VoterOffline, "a- b- c+ d? e?", Some(false);
+    // The leader demotes a voter that answers before the one that is down. Then three of four are needed.
+    five_voters_and_one_down: TestCluster::new(members("abcde", "", ""), 'a').down("c", Refused)
+        => Leader, 5, Some((4, 4, 1, 1, 2)), Ok, "a? b? c+ d? e?", Some(false);
+    // The leader does not know of the full disk, and may keep that voter as one of three.
+    five_voters_and_a_full_disk: TestCluster::new(members("abcde", "", ""), 'b').full_disk('c')
+        => Leader, 5, Some((5, 4, 1, 1, 2)), Ok, "a? b? c+ d? e?", Some(false);
     after_the_standby_was_promoted: TestCluster::new(members("abd", "", "c"), 'a').down("c", Timeout)
         => Leader, 3, Some((3, 3, 1, 1, 1)), Ok, "a+ b+ c+ d+", Some(true);
     a_voter_frozen: TestCluster::three().down("c", Timeout)
