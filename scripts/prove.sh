@@ -31,6 +31,8 @@ installed() { # FOLDER
 
 cargo_install() {
   local folder=$GJALLARHORN_CACHE/installed
+  # With the target folder of an earlier run, cargo compiles nothing and installs the old programs under the name of the new commit.
+  rm -rf "$folder"
   (cd / && cargo install --locked --git "file://$root" --root "$folder" --target-dir "$folder/target" gjallarhorn-exporter gjallarhorn-router)
   installed "$folder/bin"
 }
