@@ -28,15 +28,17 @@ pub fn running_exporter(exporter: &HostExporter, node: &str, timeout: Duration) 
         let by_metric = by_metric(exporter, node).map_err(|error| last = format!("{error:#}")).ok()?;
         let (by_command, output) = by_command(exporter, node).map_err(|error| last = format!("{error:#}")).ok()?;
         last = format!("HTTP: {sentence} Metric: {by_metric:?} Command: {output}");
-        let is_same = without_age(&sentence) == without_age(&output);
+        let is_same = comparable(&sentence) == comparable(&output);
         (answer == by_metric && answer == by_command && is_same).then_some((answer, sentence))
     });
     agreed.with_context(|| format!("{} on {node}: {last}", exporter.host()))
 }
 
-/// The sentence up to the age of an approved stop. That age grows between two requests.
-fn without_age(sentence: &str) -> &str {
-    sentence.split_once("its stop was approved").map_or(sentence, |(before, _)| before)
+/// The sentence up to the age of an approved stop. That age grows between two requests. A probe of a host that is cut off
+/// ends as "unreachable" or as "timeout", depending on when the kernel gives up its ARP request.
+fn comparable(sentence: &str) -> String {
+    let start = sentence.split_once("its stop was approved").map_or(sentence, |(before, _)| before);
+    start.replace("responding: unreachable", "responding: timeout")
 }
 
 /// The answer of the metric. Waits for a "yes" for up to `timeout`. Unlike a request this does not approve a stop, so
